@@ -13,7 +13,7 @@ import {
 import {
   createDecider,
   PipelineSnapshot,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { buildBoard } from '@promotions/backstage-plugin-promotions-backend/internal';
 import { line, measure, ms, ratio } from './lib/measure';
 import { makeSnapshot, NOW, Situation } from './lib/situations';

@@ -5,7 +5,7 @@
  *   yarn bench documents
  */
 import { DocumentRegistry } from '@promotions/backstage-plugin-promotions-common';
-import { parsePipelineDocumentInSlices } from '@promotions/backstage-plugin-promotions-common/engine';
+import { parsePipelineDocumentInSlices } from '@promotions/backstage-plugin-promotions-common/internal';
 import { z } from 'zod';
 import { line, ms, threadCpuMs } from './lib/measure';
 

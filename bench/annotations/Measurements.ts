@@ -1,4 +1,4 @@
-import { displayVersion } from '@promotions/backstage-plugin-promotions-common/engine';
+import { displayVersion } from '@promotions/backstage-plugin-promotions-common/internal';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { cpuSeconds } from '../company/processes';
 import { STAGES } from '../company/recipe';

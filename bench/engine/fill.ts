@@ -2,7 +2,7 @@ import {
   Pipeline,
   pipelineDocumentSchema,
 } from '@promotions/backstage-plugin-promotions-common';
-import { normalizePipeline } from '@promotions/backstage-plugin-promotions-common/engine';
+import { normalizePipeline } from '@promotions/backstage-plugin-promotions-common/internal';
 import { Knex } from 'knex';
 import { Store } from '@promotions/backstage-plugin-promotions-backend/internal';
 import { openStore, writeChanges } from '@promotions/testkit/fixtures';

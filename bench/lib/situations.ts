@@ -11,7 +11,7 @@ import {
   PipelineSnapshot,
   StageGate,
   stageGates,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { pipelineDocument } from './gates';
 
 /** Noon on a Thursday in Berlin, when the window gates are open. */

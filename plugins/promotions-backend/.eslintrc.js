@@ -14,6 +14,46 @@ module.exports = layeredConfig(__dirname, {
     'database',
     'outbound',
     'lib',
+    'planner',
+  ],
+  overrides: [
+    {
+      // A pass must give the same result on every replica, and when it is repeated.
+      files: ['src/planner/**'],
+      excludedFiles: ['*.test.ts', '**/__testUtils__/**'],
+      rules: {
+        'no-restricted-imports': [
+          'error',
+          {
+            patterns: [
+              {
+                group: [
+                  'node:*',
+                  'knex',
+                  '@backstage/backend-*',
+                  '@promotions/*-node',
+                  '@promotions/*-node/*',
+                ],
+                message:
+                  'The planner has no I/O. Put the facts into the snapshot.',
+              },
+            ],
+          },
+        ],
+        'no-restricted-globals': [
+          'error',
+          'fetch',
+          'process',
+          'performance',
+          'setTimeout',
+        ],
+        'no-restricted-properties': [
+          'error',
+          { object: 'Date', property: 'now', message: 'Use `now`.' },
+          { object: 'Math', property: 'random', message: 'Use `newId`.' },
+        ],
+      },
+    },
   ],
   sublayers: {
     integrations: [

@@ -1,11 +1,10 @@
 const { layeredConfig } = require('../../scripts/lib/layers.cjs');
 
 module.exports = layeredConfig(__dirname, {
-  entryPoints: ['index.ts', 'engine.ts'],
+  entryPoints: ['index.ts', 'internal.ts', 'pages.ts'],
   layers: [
     'views',
     'api',
-    'pass',
     'findings',
     'rules',
     'execution',

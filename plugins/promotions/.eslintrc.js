@@ -16,4 +16,24 @@ module.exports = layeredConfig(__dirname, {
     'model',
     'texts',
   ],
+  overrides: [
+    {
+      files: ['src/**'],
+      excludedFiles: ['*.test.*', '**/__testUtils__/**'],
+      rules: {
+        '@typescript-eslint/no-restricted-imports': [
+          'error',
+          {
+            patterns: [
+              {
+                group: ['@promotions/*/internal', '@promotions/*/planner'],
+                message:
+                  'Pages use the `/pages` entry point of promotions-common. Prefer a field of the API to a new export there.',
+              },
+            ],
+          },
+        ],
+      },
+    },
+  ],
 });

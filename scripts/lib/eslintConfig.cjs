@@ -35,7 +35,7 @@ const MAIN_PATH = {
     'src/sources/{discover,explainSelection}.ts',
     'src/execution/desiredState/otherVersions.ts',
     'src/execution/lifecycle/targetReports.ts',
-    'src/findings/{incidents,incidentKeys,notificationRules}.ts',
+    'src/planner/findings/{incidents,incidentKeys,notificationRules}.ts',
     'src/pipeline/PromotionsTab/{PipelineView.tsx,use*.ts}',
     'src/pipeline/StageGraph/PromotionStatus.tsx',
     'src/fleet/MatrixPage/StageTile.tsx',

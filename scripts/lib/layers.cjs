@@ -8,9 +8,13 @@ const { packageConfig } = require('./eslintConfig.cjs');
  * @param packageDir - The directory of the package.
  * @param layers - Folders or files in `src`, from top to bottom.
  * @param entryPoints - Files in `src` that no layer may import.
+ * @param overrides - More ESLint overrides.
  * @param sublayers - For a layer, its own folders or files, from top to bottom.
  */
-function layeredConfig(packageDir, { layers, entryPoints, sublayers = {} }) {
+function layeredConfig(
+  packageDir,
+  { layers, entryPoints, sublayers = {}, overrides = [] },
+) {
   const config = packageConfig(packageDir);
   const inSrc = name => join(packageDir, 'src', name);
   const zonesOf = (order, above = []) =>
@@ -39,6 +43,7 @@ function layeredConfig(packageDir, { layers, entryPoints, sublayers = {} }) {
         },
         rules: { 'import/no-restricted-paths': ['error', { zones }] },
       },
+      ...overrides,
     ],
   };
 }

@@ -2,13 +2,11 @@ const { basename } = require('node:path');
 
 /** By package folder, the code that shows a stage's version or decides on it. */
 const READERS = {
-  'promotions-common': [
-    'src/{views,findings,rules}/**',
-    'src/pass/rollback/**',
-  ],
+  'promotions-common': ['src/{views,findings,rules}/**'],
   'promotions-backend': [
     'src/{fleet,engine/queries,service/actions}/**',
     'src/integrations/notifications/**',
+    'src/planner/{delivery,findings,pass/rollback}/**',
   ],
   promotions: ['src/**'],
   'search-backend-module-promotions': ['src/**'],

@@ -233,7 +233,7 @@ const suites = {
         { PROMOTIONS_PROPERTY_RUNS: 'full' },
         // In the background, a test may wait for most of the suite.
         '--testTimeout=3600000',
-        '(promotions-common/.*|partialSnapshots.)properties',
+        '(promotions-common/.*|planner/.*|partialSnapshots.)properties',
         'windows/monthly',
       ),
       background: true,

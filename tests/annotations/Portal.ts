@@ -8,7 +8,7 @@ import {
 } from '@backstage/plugin-notifications-node';
 import gitModule from '@promotions/backstage-plugin-promotions-backend-module-git';
 import kubernetesModule from '@promotions/backstage-plugin-promotions-backend-module-kubernetes';
-import { displayVersion } from '@promotions/backstage-plugin-promotions-common/engine';
+import { displayVersion } from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   documentUrlOf,
   provideService,

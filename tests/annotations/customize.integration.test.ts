@@ -1,6 +1,6 @@
 import { mockCredentials } from '@backstage/backend-test-utils';
 import ociModule from '@promotions/backstage-plugin-promotions-backend-module-oci';
-import { displayVersion } from '@promotions/backstage-plugin-promotions-common/engine';
+import { displayVersion } from '@promotions/backstage-plugin-promotions-common/internal';
 import { until } from '@promotions/testkit/engine';
 import { Remote } from '@promotions/testkit/git';
 import { CompanyNetwork, setEnvironment } from '@promotions/testkit/net';

@@ -1,4 +1,4 @@
-import { displayVersion } from '@promotions/backstage-plugin-promotions-common/engine';
+import { displayVersion } from '@promotions/backstage-plugin-promotions-common/internal';
 import { until } from '@promotions/testkit/engine';
 import { Remote } from '@promotions/testkit/git';
 import { ApiWorld } from '../../plugins/promotions-backend-module-kubernetes/src/__testUtils__/ApiWorld';

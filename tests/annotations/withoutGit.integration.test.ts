@@ -1,5 +1,5 @@
 /* eslint jest/expect-expect: ['warn', { assertFunctionNames: ['expect', 'portal.expectCards'] }] */
-import { displayVersion } from '@promotions/backstage-plugin-promotions-common/engine';
+import { displayVersion } from '@promotions/backstage-plugin-promotions-common/internal';
 import { until } from '@promotions/testkit/engine';
 import { SimulatedArgoCdApi } from '@promotions/testkit/kubernetes';
 import { parse, stringify } from 'yaml';

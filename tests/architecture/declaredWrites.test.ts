@@ -1,8 +1,6 @@
 import { StepDeclarations } from '@promotions/backstage-plugin-promotions-common';
-import {
-  declaredWrites,
-  promotionSteps,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+import { declaredWrites } from '@promotions/backstage-plugin-promotions-common/internal';
+import { promotionSteps } from '@promotions/backstage-plugin-promotions-backend/planner';
 import { stage as aStage } from '@promotions/testkit/fixtures';
 import { documentedRegistry } from '../docs/lib/registry';
 

@@ -31,16 +31,16 @@ const PACKAGES = [
   {
     name: 'promotions-backend',
     layers:
-      'service fleet integrations execution catalog permissions engine queue database outbound lib',
+      'service fleet integrations execution catalog permissions engine queue database outbound lib planner',
     lower: { type: 'Store', file: 'database/Store' },
     higher: { type: 'Engine', file: 'engine/createEngine' },
   },
   {
     name: 'promotions-common',
     layers:
-      'views api pass findings rules execution serving document expression versions windows model lib',
+      'views api findings rules execution serving document expression versions windows model lib',
     lower: { type: 'Stage', file: 'model/pipeline' },
-    higher: { type: 'PassChanges', file: 'pass/changes' },
+    higher: { type: 'Draft', file: 'findings/Draft' },
   },
   {
     name: 'promotions',

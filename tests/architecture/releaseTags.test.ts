@@ -3,7 +3,7 @@ import { join, relative } from 'node:path';
 import ts from 'typescript';
 
 const PLUGINS = join(__dirname, '../../plugins');
-const PRIVATE_ENTRY_POINTS = ['./engine', './internal'];
+const PRIVATE_ENTRY_POINTS = ['./internal', './pages', './planner'];
 
 const packages = readdirSync(PLUGINS).flatMap(name => {
   const { exports = {} } = JSON.parse(

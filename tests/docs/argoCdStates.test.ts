@@ -3,7 +3,7 @@ import {
   argoCdFacts,
   ArgoCdFacts,
   argoCdState,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { parse } from 'yaml';
 import { goTemplate } from './lib/goTemplate';
 import { readPage } from './lib/pages';

@@ -1,7 +1,7 @@
 import {
   checkExpression,
   stepConditionScopeIn,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { describeSqlite } from '@promotions/testkit/databases';
 import { checkCliCommands, isCliCommands } from './lib/cli';
 import { checkCommands, isPackageCommands } from './lib/commands';

@@ -1,5 +1,5 @@
 import fs from 'node:fs';
-import { FINDING_KINDS } from '@promotions/backstage-plugin-promotions-common/engine';
+import { FINDING_KINDS } from '@promotions/backstage-plugin-promotions-common/internal';
 import { extractFindingHelp, HELP_FILE } from './reference/findingHelp';
 
 const shipped: ReturnType<typeof extractFindingHelp> = JSON.parse(

@@ -1,9 +1,11 @@
-import { DocumentRegistry } from '@promotions/backstage-plugin-promotions-common';
 import {
+  DocumentRegistry,
   parsePipelineDocument,
+} from '@promotions/backstage-plugin-promotions-common';
+import {
   runToEnd,
   validateDocument,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { registerModules } from '@promotions/testkit/backend';
 import { z } from 'zod';
 import { documentedRegistry, MODULES } from './lib/registry';

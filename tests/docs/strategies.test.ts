@@ -1,12 +1,14 @@
-import { Pipeline } from '@promotions/backstage-plugin-promotions-common';
 import {
-  declaredWrites,
+  Pipeline,
   ParsePipelineOptions,
   parsePipelineDocument,
+} from '@promotions/backstage-plugin-promotions-common';
+import {
+  declaredWrites,
   PipelineTemplate,
   placesNamed,
   runToEnd,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { documentedRegistry } from './lib/registry';
 
 /* The short forms of documents, with the real schemas of steps and sources. */

@@ -3,7 +3,7 @@ import {
   editorSchema,
   findWarnings,
   runToEnd,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { Registry } from '@promotions/backstage-plugin-promotions-backend/internal';
 import Ajv from 'ajv/dist/2020';
 import fs from 'node:fs';

@@ -1,8 +1,6 @@
 import { Freight } from '@promotions/backstage-plugin-promotions-common';
-import {
-  freeAlias,
-  freightId,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+import { freeAlias } from '@promotions/backstage-plugin-promotions-common/internal';
+import { freightId } from '@promotions/backstage-plugin-promotions-backend/planner';
 import knexFactory from 'knex';
 import path from 'node:path';
 import { openStore, writeChanges } from '@promotions/testkit/fixtures';

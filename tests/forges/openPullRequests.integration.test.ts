@@ -1,4 +1,4 @@
-import { displayVersion } from '@promotions/backstage-plugin-promotions-common/engine';
+import { displayVersion } from '@promotions/backstage-plugin-promotions-common/internal';
 import { until } from '@promotions/testkit/engine';
 import { FORGES } from './lib/forges';
 import { startPortal } from './lib/startPortal';

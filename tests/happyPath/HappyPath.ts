@@ -6,7 +6,7 @@ import {
 import {
   isProblem,
   NotificationKind,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import type { LogEntry } from '@promotions/testkit/backend';
 import { until } from '../e2e/Demo';
 

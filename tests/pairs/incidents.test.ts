@@ -1,4 +1,4 @@
-import { whyNameVersion } from '@promotions/backstage-plugin-promotions-common/engine';
+import { whyNameVersion } from '@promotions/backstage-plugin-promotions-common/internal';
 import { aFreeze, ADA } from '@promotions/testkit/engine';
 import { describeSqlite } from '@promotions/testkit/databases';
 import { Backend, MINUTE, NEXT, STAGE } from './lib/Backend';

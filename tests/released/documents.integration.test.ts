@@ -1,4 +1,4 @@
-import { planDefinition } from '@promotions/backstage-plugin-promotions-common/engine';
+import { planDefinition } from '@promotions/backstage-plugin-promotions-common/internal';
 import { Pipeline } from '@promotions/backstage-plugin-promotions-common';
 import { documentedRegistry } from '../docs/lib/registry';
 import {

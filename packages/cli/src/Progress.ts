@@ -1,4 +1,4 @@
-import { formatDuration } from '@promotions/backstage-plugin-promotions-common/engine';
+import { formatDuration } from '@promotions/backstage-plugin-promotions-common';
 import { Io, print } from './io';
 
 /** Some CI systems stop a job that prints nothing for several minutes. */

@@ -10,7 +10,7 @@ import {
   azureRepository,
   collectPages,
   forgeRefusal,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { z } from 'zod';
 
 const PAGE_SIZE = 100;

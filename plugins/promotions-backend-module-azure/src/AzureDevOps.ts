@@ -10,7 +10,7 @@ import {
   PullRequest,
   PullRequestProvider,
 } from '@promotions/backstage-plugin-promotions-node';
-import { withBranchHead } from '@promotions/backstage-plugin-promotions-node/engine';
+import { withBranchHead } from '@promotions/backstage-plugin-promotions-node/internal';
 import { z } from 'zod';
 import { AzureApi } from './AzureApi';
 import { merge } from './merge';

@@ -7,7 +7,7 @@ import {
 import {
   pullRequestAnswers as answers,
   splitMarkers,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { AzureApi } from './AzureApi';
 import { Policy, readPolicies, strategyOf } from './policies';
 import { AzurePull, pullPath, readPull, toPullRequest } from './pulls';

@@ -1,5 +1,5 @@
 import { PullRequest } from '@promotions/backstage-plugin-promotions-node';
-import { splitMarkers } from '@promotions/backstage-plugin-promotions-node/engine';
+import { splitMarkers } from '@promotions/backstage-plugin-promotions-node/internal';
 import { z } from 'zod';
 import { AzureApi } from './AzureApi';
 

@@ -5,7 +5,7 @@ import {
 import {
   resolveCommit,
   toCommitStatuses,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { z } from 'zod';
 import { AzureApi } from './AzureApi';
 import { resolveRef } from './refs';

@@ -1,5 +1,5 @@
 import { ForgeProvider } from '@promotions/backstage-plugin-promotions-node';
-import { azureRepository } from '@promotions/backstage-plugin-promotions-node/engine';
+import { azureRepository } from '@promotions/backstage-plugin-promotions-node/internal';
 import { z } from 'zod';
 
 const eventSchema = z.object({

@@ -13,7 +13,7 @@ import {
 import {
   markersToLinks,
   withBranchHead,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { z } from 'zod';
 import { CloudApi } from './CloudApi';
 import { resolveRef } from './commits';

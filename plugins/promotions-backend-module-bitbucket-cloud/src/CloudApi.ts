@@ -8,7 +8,7 @@ import {
 import {
   collectPages,
   forgeRefusal,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { z } from 'zod';
 
 /** The maximum for pull requests. */

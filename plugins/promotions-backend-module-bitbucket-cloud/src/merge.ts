@@ -5,7 +5,7 @@ import {
   OutboundResponse,
   PullRequest,
 } from '@promotions/backstage-plugin-promotions-node';
-import { pullRequestAnswers as answers } from '@promotions/backstage-plugin-promotions-node/engine';
+import { pullRequestAnswers as answers } from '@promotions/backstage-plugin-promotions-node/internal';
 import { CloudApi } from './CloudApi';
 import { resolveRef } from './commits';
 import { checkMergeability } from './mergeChecks';

@@ -2,7 +2,7 @@ import {
   MergeAnswer,
   PullRequest,
 } from '@promotions/backstage-plugin-promotions-node';
-import { pullRequestAnswers as answers } from '@promotions/backstage-plugin-promotions-node/engine';
+import { pullRequestAnswers as answers } from '@promotions/backstage-plugin-promotions-node/internal';
 import { z } from 'zod';
 import { CloudApi } from './CloudApi';
 import { readStatuses } from './statuses';

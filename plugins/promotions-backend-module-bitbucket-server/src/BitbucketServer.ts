@@ -14,7 +14,7 @@ import {
   bitbucketServerBaseUrl,
   markersToLinks,
   withBranchHead,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { z } from 'zod';
 import { newestCommit } from './commits';
 import { merge, rebase } from './merge';

@@ -11,7 +11,7 @@ import {
   bitbucketServerBaseUrl,
   collectPages,
   forgeRefusal,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { z } from 'zod';
 
 const PAGE_SIZE = 100;

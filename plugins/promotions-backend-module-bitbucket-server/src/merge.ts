@@ -6,7 +6,7 @@ import {
   PullRequest,
   TerminalError,
 } from '@promotions/backstage-plugin-promotions-node';
-import { pullRequestAnswers as answers } from '@promotions/backstage-plugin-promotions-node/engine';
+import { pullRequestAnswers as answers } from '@promotions/backstage-plugin-promotions-node/internal';
 import { z } from 'zod';
 import { newestCommit } from './commits';
 import { pullPath, readPull, ServerPull, toPullRequest } from './pulls';

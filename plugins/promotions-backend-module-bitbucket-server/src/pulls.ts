@@ -1,5 +1,5 @@
 import { PullRequest } from '@promotions/backstage-plugin-promotions-node';
-import { markersFromLinks } from '@promotions/backstage-plugin-promotions-node/engine';
+import { markersFromLinks } from '@promotions/backstage-plugin-promotions-node/internal';
 import { z } from 'zod';
 import { ServerApi } from './ServerApi';
 

@@ -2,7 +2,7 @@ import { ForgeProvider } from '@promotions/backstage-plugin-promotions-node';
 import {
   bitbucketServerCloneUrl,
   bitbucketServerPageUrl,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { z } from 'zod';
 
 const EVENT_KEYS = [

@@ -10,7 +10,7 @@ import {
 import {
   assertSameVersion,
   checkoutServiceRef,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { join } from 'node:path';
 import { Forges } from './forges/Forges';
 import { readInterval } from './forges/interval';

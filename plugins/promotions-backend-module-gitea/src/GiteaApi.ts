@@ -6,7 +6,7 @@ import {
   ForgeRequest,
   TerminalError,
 } from '@promotions/backstage-plugin-promotions-node';
-import { forgeRefusal } from '@promotions/backstage-plugin-promotions-node/engine';
+import { forgeRefusal } from '@promotions/backstage-plugin-promotions-node/internal';
 import { z } from 'zod';
 
 const errorSchema = z.object({ message: z.string() });

@@ -9,7 +9,7 @@ import {
   PullRequest,
   PullRequestProvider,
 } from '@promotions/backstage-plugin-promotions-node';
-import { commentOnce } from '@promotions/backstage-plugin-promotions-node/engine';
+import { commentOnce } from '@promotions/backstage-plugin-promotions-node/internal';
 import { Conflicts } from './Conflicts';
 import { GiteaApi } from './GiteaApi';
 import { merge, updateBranch } from './merge';

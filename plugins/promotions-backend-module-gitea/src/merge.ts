@@ -4,7 +4,7 @@ import {
   OutboundResponse,
   TerminalError,
 } from '@promotions/backstage-plugin-promotions-node';
-import { pullRequestAnswers as answers } from '@promotions/backstage-plugin-promotions-node/engine';
+import { pullRequestAnswers as answers } from '@promotions/backstage-plugin-promotions-node/internal';
 import { Conflicts, sendUpdate, WRITE_TIMEOUT_MS } from './Conflicts';
 import { GiteaApi } from './GiteaApi';
 import { readPull } from './pulls';

@@ -12,7 +12,7 @@ import {
 import {
   assertSameVersion,
   readWebhookSecrets,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { GiteaApi } from './GiteaApi';
 import { GiteaPullRequests } from './GiteaPullRequests';
 import { readStatuses, statusReports } from './statuses';

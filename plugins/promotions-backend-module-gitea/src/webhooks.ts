@@ -4,7 +4,7 @@ import {
   ForgeEvent,
   ForgeProvider,
 } from '@promotions/backstage-plugin-promotions-node';
-import { isSignedWith } from '@promotions/backstage-plugin-promotions-node/engine';
+import { isSignedWith } from '@promotions/backstage-plugin-promotions-node/internal';
 import express, { Router } from 'express';
 import PromiseRouter from 'express-promise-router';
 import { z } from 'zod';

@@ -5,7 +5,7 @@ import {
   ForgeDialect,
   TerminalError,
 } from '@promotions/backstage-plugin-promotions-node';
-import { QuotaDialect } from '@promotions/backstage-plugin-promotions-node/engine';
+import { QuotaDialect } from '@promotions/backstage-plugin-promotions-node/internal';
 import { Purpose, refusalOf, errorTextOf } from './errors';
 
 const GITHUB: Omit<ForgeDialect, 'refusalOf'> = {

@@ -1,6 +1,6 @@
 import { ConfigReader } from '@backstage/config';
 import { ScmIntegrations } from '@backstage/integration';
-import { ForgePauses } from '@promotions/backstage-plugin-promotions-node/engine';
+import { ForgePauses } from '@promotions/backstage-plugin-promotions-node/internal';
 import {
   branchRulesContract,
   pullRequestContract,

@@ -13,7 +13,7 @@ import {
 import {
   commentOnce,
   ResultCache,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { z } from 'zod';
 import { mergeMethods } from './branchRules';
 import { listSchema, pullRequestSchema, toPullRequest } from './responses';

@@ -6,7 +6,7 @@ import {
   forgeRefusal,
   withUnknownBranch,
   isUnreadable,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { errorSchema } from './responses';
 
 /**

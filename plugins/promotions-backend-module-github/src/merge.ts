@@ -5,7 +5,7 @@ import {
 import {
   Cache,
   pullRequestAnswers as answers,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { readRules } from './branchRules';
 import { readChecks, requiredChecks } from './checks';
 import { GithubApi } from './GithubApi';

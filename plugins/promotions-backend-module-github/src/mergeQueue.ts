@@ -1,5 +1,5 @@
 import { MergeAnswer } from '@promotions/backstage-plugin-promotions-node';
-import { pullRequestAnswers } from '@promotions/backstage-plugin-promotions-node/engine';
+import { pullRequestAnswers } from '@promotions/backstage-plugin-promotions-node/internal';
 import { z } from 'zod';
 import { hasRule } from './branchRules';
 import { GithubApi } from './GithubApi';

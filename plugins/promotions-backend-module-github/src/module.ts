@@ -1,4 +1,4 @@
-import { createForgeModule } from '@promotions/backstage-plugin-promotions-node/engine';
+import { createForgeModule } from '@promotions/backstage-plugin-promotions-node/internal';
 import { githubDeployments } from './deployments';
 import { GithubApi } from './GithubApi';
 import { GithubPullRequests } from './GithubPullRequests';

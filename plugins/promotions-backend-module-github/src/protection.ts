@@ -1,4 +1,4 @@
-import { ResultCache } from '@promotions/backstage-plugin-promotions-node/engine';
+import { ResultCache } from '@promotions/backstage-plugin-promotions-node/internal';
 import { z } from 'zod';
 import { readBranch } from './checks';
 import { GithubApi } from './GithubApi';

@@ -2,7 +2,7 @@ import {
   CommitStatus,
   CommitStatuses,
 } from '@promotions/backstage-plugin-promotions-node';
-import { isUnreadable } from '@promotions/backstage-plugin-promotions-node/engine';
+import { isUnreadable } from '@promotions/backstage-plugin-promotions-node/internal';
 import { currentChecks, stateOf } from './checkRuns';
 import { checkRunsSchema, combinedStatusSchema } from './responses';
 import { GithubApi } from './GithubApi';

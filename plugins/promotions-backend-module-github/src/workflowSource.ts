@@ -1,4 +1,4 @@
-import { Cache } from '@promotions/backstage-plugin-promotions-node/engine';
+import { Cache } from '@promotions/backstage-plugin-promotions-node/internal';
 import { z } from 'zod';
 import { ignoreUnreadable } from './errors';
 import { GithubApi } from './GithubApi';

@@ -11,7 +11,7 @@ import {
 import {
   commentOnce,
   withUnknownBranch,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { requestSchema, toPullRequest, userSchema } from './responses';
 import { findCommit, withMergedCommit } from './commits';
 import { Gitlab } from './Gitlab';

@@ -5,7 +5,7 @@ import {
 import {
   forgeRefusal,
   withUnknownBranch,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { z } from 'zod';
 
 const texts = z.union([

@@ -2,7 +2,7 @@ import {
   MergeAnswer,
   MergeMethod,
 } from '@promotions/backstage-plugin-promotions-node';
-import { mergeAnswers } from '@promotions/backstage-plugin-promotions-node/engine';
+import { mergeAnswers } from '@promotions/backstage-plugin-promotions-node/internal';
 import {
   CHECKING,
   GitlabProject,

@@ -1,4 +1,4 @@
-import { createForgeModule } from '@promotions/backstage-plugin-promotions-node/engine';
+import { createForgeModule } from '@promotions/backstage-plugin-promotions-node/internal';
 import { Gitlab } from './Gitlab';
 import { GitlabDeployments } from './GitlabDeployments';
 import { GitlabMergeRequests } from './GitlabMergeRequests';

@@ -1,6 +1,6 @@
 import { createBackendModule } from '@backstage/backend-plugin-api';
 import { createMockDirectory } from '@backstage/backend-test-utils';
-import { cloudLoginServiceRef } from '@promotions/backstage-plugin-promotions-node/engine';
+import { cloudLoginServiceRef } from '@promotions/backstage-plugin-promotions-node/internal';
 import {
   createMockOutbound,
   createMockStepContext,

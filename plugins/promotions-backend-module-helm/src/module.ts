@@ -7,7 +7,7 @@ import {
   assertSameVersion,
   checkoutServiceRef,
   cloudLoginServiceRef,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { createHelmTemplateRunner } from './steps/helmTemplate';
 import { createHelmUpdateChartRunner } from './steps/helmUpdateChart';
 import { createKustomizeBuildRunner } from './steps/kustomizeBuild';

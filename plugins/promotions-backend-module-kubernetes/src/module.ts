@@ -10,7 +10,7 @@ import {
   assertSameVersion,
   GeneratorRegistry,
   StreamRegistry,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { AnnotationGenerator } from './annotations/AnnotationGenerator';
 import {
   readAnnotationSettings,

@@ -1,6 +1,6 @@
 import { Config } from '@backstage/config';
 import { z } from 'zod';
-import { ConfigError } from '@promotions/backstage-plugin-promotions-node/engine';
+import { ConfigError } from '@promotions/backstage-plugin-promotions-node/internal';
 
 /**
  * Reads and validates a list in the configuration.

@@ -8,7 +8,7 @@ import {
   cloudLoginServiceRef,
   readWebhookSecrets,
   Registries,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { createOciCopyRunner } from './copy/ociCopy';
 import { ecrLogin } from './registry/ecr';
 import {

@@ -1,6 +1,6 @@
 import { createBackendPlugin } from '@backstage/backend-plugin-api';
 import { promotionsExtensionPoint } from '@promotions/backstage-plugin-promotions-node';
-import { assertSameVersion } from '@promotions/backstage-plugin-promotions-node/engine';
+import { assertSameVersion } from '@promotions/backstage-plugin-promotions-node/internal';
 import { createRegistry } from './engine/registry';
 import { commitStatusSource } from './integrations/forges/commitStatus';
 import { builtInConditionSources } from './execution/sources';

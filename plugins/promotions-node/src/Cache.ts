@@ -1,4 +1,4 @@
-import { shareAcrossCopies } from '@promotions/backstage-plugin-promotions-common/engine';
+import { shareAcrossCopies } from '@promotions/backstage-plugin-promotions-common/internal';
 import { LRUCache } from 'lru-cache';
 
 /** Memory of an entry without its key and value. */

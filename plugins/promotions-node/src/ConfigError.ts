@@ -1,4 +1,4 @@
-import { recognizeAcrossCopies } from '@promotions/backstage-plugin-promotions-common/engine';
+import { recognizeAcrossCopies } from '@promotions/backstage-plugin-promotions-common/internal';
 import { InputError } from '@backstage/errors';
 
 export interface ConfigProblem {

@@ -1,7 +1,7 @@
 import {
   instantName,
   sentence,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { createHash } from 'node:crypto';
 import { z } from 'zod';
 import { conditionalGet } from './conditionalRequests';

@@ -1,7 +1,7 @@
 import {
   Canary,
   CanaryAction,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { SourceContext } from './sources';
 
 export interface CanaryActionContext extends Pick<

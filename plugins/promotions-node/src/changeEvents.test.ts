@@ -1,4 +1,4 @@
-import type { TimelineKind } from '@promotions/backstage-plugin-promotions-common/engine';
+import type { TimelineKind } from '@promotions/backstage-plugin-promotions-common/internal';
 import { PromotionsEvent, PromotionsEventPayload } from './changeEvents';
 
 const event: PromotionsEvent = {

@@ -1,4 +1,4 @@
-import { recognizeAcrossCopies } from '@promotions/backstage-plugin-promotions-common/engine';
+import { recognizeAcrossCopies } from '@promotions/backstage-plugin-promotions-common/internal';
 
 /**
  * An error that a retry cannot fix.

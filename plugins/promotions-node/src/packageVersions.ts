@@ -7,7 +7,7 @@ const ENTRY_FILE =
 
 /**
  * Throws unless the backend plugin and this project's modules have the same
- * version, which the `/engine` entry points require. Other modules
+ * version, which the `/internal` entry points require. Other modules
  * use only the public API, and fit any version.
  */
 export function assertSameVersion(): void {

@@ -1,4 +1,4 @@
-import { recognizeAcrossCopies } from '@promotions/backstage-plugin-promotions-common/engine';
+import { recognizeAcrossCopies } from '@promotions/backstage-plugin-promotions-common/internal';
 import { createExtensionPoint } from '@backstage/backend-plugin-api';
 import { GrantedRepository, Outbound } from './outbound';
 

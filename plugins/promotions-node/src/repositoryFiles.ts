@@ -1,4 +1,4 @@
-import { MergeBlocker } from '@promotions/backstage-plugin-promotions-common/engine';
+import { MergeBlocker } from '@promotions/backstage-plugin-promotions-common/internal';
 import { Outbound } from './outbound';
 
 /** A file at a commit. */

@@ -1,4 +1,4 @@
-import { shareAcrossCopies } from '@promotions/backstage-plugin-promotions-common/engine';
+import { shareAcrossCopies } from '@promotions/backstage-plugin-promotions-common/internal';
 import { existsSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 

@@ -11,7 +11,7 @@ import {
 import {
   displayVersion,
   heldName,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { documentResourceRef } from './visibility';
 
 /** A search document for a pipeline, stage or version. */

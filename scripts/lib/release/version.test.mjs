@@ -58,7 +58,7 @@ test('the repository names one version', () => {
   );
 });
 
-// They share the /engine entry points, which can change in any version.
+// They share the /internal entry points, which can change in any version.
 test('the packages depend on exactly their own version of each other', () => {
   const ranges = publishedPackages()
     .flatMap(({ dependencies = {} }) => Object.entries(dependencies))

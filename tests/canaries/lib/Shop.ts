@@ -1,8 +1,8 @@
-import { PromotionsClient } from '@promotions/backstage-plugin-promotions-common';
 import {
-  CanaryAction,
+  PromotionsClient,
   CanaryActionRequest,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common';
+import { CanaryAction } from '@promotions/backstage-plugin-promotions-common/internal';
 import { until } from '@promotions/testkit/engine';
 import { IMAGE, MANIFESTS } from './manifests';
 import { ARGO_CD_ACTIONS, Component, Moment, World } from './World';

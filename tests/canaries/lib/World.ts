@@ -1,4 +1,4 @@
-import { CanaryAction } from '@promotions/backstage-plugin-promotions-common/engine';
+import { CanaryAction } from '@promotions/backstage-plugin-promotions-common/internal';
 import { Remote } from '@promotions/testkit/git';
 import { ControlPlane } from '../../../plugins/promotions-backend-module-kubernetes/src/__testUtils__/ControlPlane';
 

@@ -2,7 +2,7 @@ import { mockCredentials } from '@backstage/backend-test-utils';
 import {
   Operation,
   operations,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { createHmac } from 'node:crypto';
 import request from 'supertest';
 import { ADA } from '@promotions/testkit/api';

@@ -1,4 +1,4 @@
-import { operations } from '@promotions/backstage-plugin-promotions-common/engine';
+import { operations } from '@promotions/backstage-plugin-promotions-common/internal';
 
 /** A Kubernetes object in the documentation. */
 export interface ClusterObject {

@@ -16,7 +16,7 @@ import {
   Operation,
   operations,
   runToEnd,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import path from 'node:path';
 import { parse, stringify } from 'yaml';
 import {

@@ -2,7 +2,7 @@ import { pipelineReadPermission } from '@promotions/backstage-plugin-promotions-
 import {
   Operation,
   operations,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { code, codeList, paragraphs, sentence, table } from './markdown';
 import { ReferencePage } from './regions';
 

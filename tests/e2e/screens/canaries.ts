@@ -1,11 +1,9 @@
 import {
   Board,
   BoardStage,
-} from '@promotions/backstage-plugin-promotions-common';
-import {
   BoardCanary,
   freightVersion,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common';
 import { withFindings } from '../../../plugins/promotions/src/__testUtils__/build/findings';
 import { Screen, simulate, tabOf } from './Screen';
 import { incident } from './situations';

@@ -3,8 +3,8 @@ import {
   BoardStage,
   Condition,
   TargetState,
+  freightVersion,
 } from '@promotions/backstage-plugin-promotions-common';
-import { freightVersion } from '@promotions/backstage-plugin-promotions-common/engine';
 import { withFindings } from '../../../plugins/promotions/src/__testUtils__/build/findings';
 import { DIALOG, Screen, simulate, tabOf } from './Screen';
 import { incident } from './situations';

@@ -1,4 +1,3 @@
-import { withFindings } from '../../../plugins/promotions/src/__testUtils__/build/findings';
 import {
   Board,
   BoardStage,
@@ -14,7 +13,8 @@ import {
   FindingKind,
   FINDINGS,
   isOpen,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
+import { withFindings } from '../../../plugins/promotions/src/__testUtils__/build/findings';
 import { failingStage, promoteAndFail } from '../failingStage';
 import { createIncident } from '../incident';
 import { scene } from './scenes';

@@ -4,7 +4,7 @@
  * exact points of its work.
  */
 // Must be imported before any module that captures `Date`.
-import { cacheBudget } from '@promotions/backstage-plugin-promotions-node/engine';
+import { cacheBudget } from '@promotions/backstage-plugin-promotions-node/internal';
 import './clock';
 import './release';
 import { createBackend } from '@backstage/backend-defaults';

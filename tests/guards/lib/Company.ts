@@ -17,7 +17,7 @@ import gitModule from '@promotions/backstage-plugin-promotions-backend-module-gi
 import githubModule from '@promotions/backstage-plugin-promotions-backend-module-github';
 import ociModule from '@promotions/backstage-plugin-promotions-backend-module-oci';
 import policyModule from '@promotions/backstage-plugin-promotions-backend/permission-policy';
-import { hasPromotionEnded } from '@promotions/backstage-plugin-promotions-common/engine';
+import { hasPromotionEnded } from '@promotions/backstage-plugin-promotions-backend/planner';
 import {
   actingAuth,
   documentReader,

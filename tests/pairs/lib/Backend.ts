@@ -17,12 +17,12 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   conditionVersion,
-  FindingNotification,
   FINDINGS,
   normalizeStage,
   PendingEvent,
   PipelineSnapshot,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
+import { FindingNotification } from '@promotions/backstage-plugin-promotions-backend/planner';
 import { TestDatabases } from '@promotions/testkit/databases';
 import {
   ADA,

@@ -10,7 +10,7 @@ import {
   Promotion,
   StepRecord,
 } from '@promotions/backstage-plugin-promotions-common';
-import { NewPromotion } from '@promotions/backstage-plugin-promotions-common/engine';
+import { NewPromotion } from '@promotions/backstage-plugin-promotions-common/internal';
 
 type Poll = { origin: string; error?: string };
 

@@ -1,5 +1,5 @@
 import { Finding } from '@promotions/backstage-plugin-promotions-common';
-import { isProblem } from '@promotions/backstage-plugin-promotions-common/engine';
+import { isProblem } from '@promotions/backstage-plugin-promotions-common/internal';
 import { MINUTE } from './Backend';
 import { adviceName, followAdvice } from './followAdvice';
 import { Surfaces } from './Surfaces';

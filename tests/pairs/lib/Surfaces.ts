@@ -1,6 +1,6 @@
 import { getStatusAction } from '@promotions/backstage-plugin-promotions-backend/internal';
 import { Board, Finding } from '@promotions/backstage-plugin-promotions-common';
-import { needsAttention } from '@promotions/backstage-plugin-promotions-common/engine';
+import { needsAttention } from '@promotions/backstage-plugin-promotions-common/internal';
 import { createServer } from 'node:http';
 import { AddressInfo } from 'node:net';
 import { runCli } from '../../../packages/cli/src/__testUtils__/runCli';

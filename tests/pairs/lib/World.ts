@@ -5,9 +5,9 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   FindingNotification,
-  isUnfinished,
   withDesiredState,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-backend/planner';
+import { isUnfinished } from '@promotions/backstage-plugin-promotions-common/internal';
 import { ADA, RITA } from '@promotions/testkit/engine';
 import { Backend, MINUTE, STAGE } from './Backend';
 import { findSymptoms, isCommitted, readSymptoms } from './causes';

@@ -2,7 +2,7 @@ import { Finding } from '@promotions/backstage-plugin-promotions-common';
 import {
   ActionKind,
   needsAttention,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { ADA } from '@promotions/testkit/engine';
 import { MINUTE, STAGE } from './Backend';
 import { Fault, Obstacle } from './truth';

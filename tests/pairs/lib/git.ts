@@ -2,7 +2,7 @@
  * A simulated git history: the first-parent commits of the branch that a stage
  * deploys. No repository exists.
  */
-import { HistoryReader } from '@promotions/backstage-plugin-promotions-node/engine';
+import { HistoryReader } from '@promotions/backstage-plugin-promotions-node/internal';
 import { createHash } from 'node:crypto';
 import { CommittedCause } from './causes';
 

@@ -6,8 +6,8 @@ import {
   ChangeReader,
   isNews,
 } from '@promotions/backstage-plugin-promotions-backend/internal';
-import { MAX_APPLIED_CHANGES } from '@promotions/backstage-plugin-promotions-common/engine';
-import { HistoryReader } from '@promotions/backstage-plugin-promotions-node/engine';
+import { MAX_APPLIED_CHANGES } from '@promotions/backstage-plugin-promotions-common/internal';
+import { HistoryReader } from '@promotions/backstage-plugin-promotions-node/internal';
 import { Reading } from './Backend';
 import { Deployment } from './controller';
 import { directoryOf } from './git';

@@ -2,7 +2,7 @@
  * The ground truth of a stage, and the problems that follow from it. It is plain
  * data, so that it can be copied, and uses none of the product's rules.
  */
-import { FindingKind } from '@promotions/backstage-plugin-promotions-common/engine';
+import { FindingKind } from '@promotions/backstage-plugin-promotions-common/internal';
 import { Reading } from './Backend';
 import { Causes } from './causes';
 import { Attempt, Deployment, Sync } from './controller';

@@ -5,10 +5,8 @@ import {
   toStoredEntity,
 } from '@promotions/backstage-plugin-promotions-backend/internal';
 import { Promotion } from '@promotions/backstage-plugin-promotions-common';
-import {
-  baselineDestination,
-  withBaseline,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+import { baselineDestination } from '@promotions/backstage-plugin-promotions-common/internal';
+import { withBaseline } from '@promotions/backstage-plugin-promotions-backend/planner';
 import { component, TestApi } from '@promotions/testkit/api';
 import { TestDatabase } from '@promotions/testkit/databases';
 import { createTestEngine } from '@promotions/testkit/engine';

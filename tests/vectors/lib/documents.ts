@@ -3,7 +3,7 @@ import {
   pipelineDocumentSchema,
   Stage,
 } from '@promotions/backstage-plugin-promotions-common';
-import { normalizePipeline } from '@promotions/backstage-plugin-promotions-common/engine';
+import { normalizePipeline } from '@promotions/backstage-plugin-promotions-common/internal';
 
 /** A fragment of a pipeline document in a case. */
 export type DocumentPart = Record<string, unknown>;

@@ -1,5 +1,5 @@
 import { Promotion } from '@promotions/backstage-plugin-promotions-common';
-import { HeldLock } from '@promotions/backstage-plugin-promotions-common/engine';
+import { HeldLock } from '@promotions/backstage-plugin-promotions-common/internal';
 import { z } from 'zod';
 import { instant } from './values';
 

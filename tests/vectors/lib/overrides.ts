@@ -7,7 +7,7 @@ import {
   gateFingerprint,
   PipelineSnapshot,
   stageGates,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { z } from 'zod';
 import { readPipeline } from './documents';
 import { instant } from './values';

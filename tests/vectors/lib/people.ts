@@ -1,5 +1,5 @@
 import { Approval } from '@promotions/backstage-plugin-promotions-common';
-import { PeopleDirectory } from '@promotions/backstage-plugin-promotions-common/engine';
+import { PeopleDirectory } from '@promotions/backstage-plugin-promotions-common/internal';
 import { z } from 'zod';
 import { instant } from './values';
 

@@ -1,5 +1,5 @@
 import { Pipeline } from '@promotions/backstage-plugin-promotions-common';
-import { PipelineSnapshot } from '@promotions/backstage-plugin-promotions-common/engine';
+import { PipelineSnapshot } from '@promotions/backstage-plugin-promotions-common/internal';
 
 /** An empty pipeline snapshot with the given overrides. */
 export function snapshotOf(

@@ -5,17 +5,19 @@ import {
 import {
   abortRun,
   applyToSnapshot,
+  noChanges,
+  UntypedPassChanges,
+  planPass,
+  rerunRun,
+} from '@promotions/backstage-plugin-promotions-backend/planner';
+import {
   canAbort,
   canRerun,
   isRunOf,
   isUnfinished,
   isVerifiedIn,
-  noChanges,
-  UntypedPassChanges,
   PipelineSnapshot,
-  planPass,
-  rerunRun,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { z } from 'zod';
 import { readFreight } from './freight';
 import { pipelineOf, snapshotOf } from './snapshot';

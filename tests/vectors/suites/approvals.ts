@@ -1,4 +1,4 @@
-import { decide } from '@promotions/backstage-plugin-promotions-common/engine';
+import { decide } from '@promotions/backstage-plugin-promotions-common/internal';
 import { z } from 'zod';
 import { readStage } from '../lib/documents';
 import { readFreight } from '../lib/freight';

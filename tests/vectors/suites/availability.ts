@@ -1,4 +1,4 @@
-import { evaluateAvailability } from '@promotions/backstage-plugin-promotions-common/engine';
+import { evaluateAvailability } from '@promotions/backstage-plugin-promotions-common/internal';
 import { z } from 'zod';
 import { readStage, requestedOrigins } from '../lib/documents';
 import { freightSchema, readFreight } from '../lib/freight';

@@ -4,7 +4,7 @@ import {
   Hold,
   Promotion,
 } from '@promotions/backstage-plugin-promotions-common';
-import { selectCandidates } from '@promotions/backstage-plugin-promotions-common/engine';
+import { selectCandidates } from '@promotions/backstage-plugin-promotions-common/internal';
 import { z } from 'zod';
 import { readStage, requestedOrigins } from '../lib/documents';
 import { freightSchema, readFreight } from '../lib/freight';

@@ -1,5 +1,5 @@
 import { Gate } from '@promotions/backstage-plugin-promotions-common';
-import { decide } from '@promotions/backstage-plugin-promotions-common/engine';
+import { decide } from '@promotions/backstage-plugin-promotions-common/internal';
 import { z } from 'zod';
 import {
   oneConditionSchema,

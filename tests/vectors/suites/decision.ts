@@ -2,7 +2,7 @@ import { Stage } from '@promotions/backstage-plugin-promotions-common';
 import {
   decide,
   PipelineSnapshot,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { z } from 'zod';
 import { conditionsSchema, readConditions } from '../lib/conditions';
 import { readPipelineWithAnyExpression } from '../lib/documents';

@@ -1,4 +1,4 @@
-import { planPass } from '@promotions/backstage-plugin-promotions-common/engine';
+import { planPass } from '@promotions/backstage-plugin-promotions-backend/planner';
 import { z } from 'zod';
 import { readSnapshot } from '@promotions/backstage-plugin-promotions-backend/internal';
 import { openBackend, TestBackend } from '../lib/backend';

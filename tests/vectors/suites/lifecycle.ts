@@ -1,7 +1,7 @@
 import {
   aggregatePhase,
   aggregateRun,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { z } from 'zod';
 import { readStage, requestedOrigins } from '../lib/documents';
 import { DEFAULT_ORIGIN } from '../lib/freight';

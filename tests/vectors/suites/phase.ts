@@ -1,4 +1,4 @@
-import { aggregatePhase } from '@promotions/backstage-plugin-promotions-common/engine';
+import { aggregatePhase } from '@promotions/backstage-plugin-promotions-common/internal';
 import { z } from 'zod';
 import { defineSuite } from '../lib/Suite';
 import { task, taskState } from '../lib/tasks';

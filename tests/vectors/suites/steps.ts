@@ -2,10 +2,8 @@ import {
   PromotionPhase,
   StepRecord,
 } from '@promotions/backstage-plugin-promotions-common';
-import {
-  newPromotion,
-  normalizeStage,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+import { newPromotion } from '@promotions/backstage-plugin-promotions-backend/planner';
+import { normalizeStage } from '@promotions/backstage-plugin-promotions-common/internal';
 import { mkdtemp, rm } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';

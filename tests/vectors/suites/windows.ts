@@ -1,4 +1,4 @@
-import { evaluateWindows } from '@promotions/backstage-plugin-promotions-common/engine';
+import { evaluateWindows } from '@promotions/backstage-plugin-promotions-common/internal';
 import { z } from 'zod';
 import { readStage } from '../lib/documents';
 import { defineSuite } from '../lib/Suite';

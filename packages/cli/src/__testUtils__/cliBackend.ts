@@ -1,5 +1,5 @@
 import { mockCredentials } from '@backstage/backend-test-utils';
-import { VERSION_HEADER } from '@promotions/backstage-plugin-promotions-common/engine';
+import { VERSION_HEADER } from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   BackendOptions,
   RunningBackend,

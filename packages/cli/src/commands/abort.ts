@@ -2,7 +2,7 @@ import { Promotion } from '@promotions/backstage-plugin-promotions-common';
 import {
   promotionName,
   versionsIn,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { CliError } from '../exitCodes';
 import { Io } from '../io';
 import { boardFreight, CommonOptions, findStage, runSession } from './session';

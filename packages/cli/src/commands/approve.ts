@@ -6,7 +6,7 @@ import {
   memberDecisions,
   promotionPhrase,
   setNameIn,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { CliError } from '../exitCodes';
 import { Io } from '../io';
 import { warnOfLikelyFailure } from '../release/likelyFailure';

@@ -1,4 +1,4 @@
-import { CanaryAction } from '@promotions/backstage-plugin-promotions-common/engine';
+import { CanaryAction } from '@promotions/backstage-plugin-promotions-common/internal';
 import { CliError } from '../exitCodes';
 import { Io } from '../io';
 import { CommonOptions, findStage, runSession } from './session';

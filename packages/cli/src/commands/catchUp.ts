@@ -2,7 +2,7 @@ import {
   CatchUpPlan,
   PromotionsClient,
 } from '@promotions/backstage-plugin-promotions-common';
-import { formatList } from '@promotions/backstage-plugin-promotions-common/engine';
+import { formatList } from '@promotions/backstage-plugin-promotions-common/internal';
 import { createHash } from 'node:crypto';
 import { CliError, ExitCode } from '../exitCodes';
 import { Io, print, printJson } from '../io';

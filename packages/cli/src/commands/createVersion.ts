@@ -3,7 +3,7 @@ import {
   describeMissingArtifacts,
   displayVersion,
   listMissingArtifacts,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { Io } from '../io';
 import { promotionTargets, releaseStages } from '../release/releaseStages';
 import {

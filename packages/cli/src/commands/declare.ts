@@ -1,4 +1,4 @@
-import type { CanaryAction } from '@promotions/backstage-plugin-promotions-common/engine';
+import type { CanaryAction } from '@promotions/backstage-plugin-promotions-common/internal';
 import { Command } from 'commander';
 import type { Lazy } from '../program';
 

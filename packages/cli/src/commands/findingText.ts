@@ -3,7 +3,7 @@ import {
   isAtRest,
   needsAttention,
   StageExplanation,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 
 /** The actions of a finding, unless it is ordinary waiting. */
 export function optionsOf(finding: Finding): string {

@@ -3,7 +3,7 @@ import {
   Investigation,
   personName,
   StageChange,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 
 const TIME_WIDTH = '2026-01-12 14:01 UTC'.length;
 

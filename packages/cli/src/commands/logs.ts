@@ -7,7 +7,7 @@ import {
 import {
   isReleaseInProgress,
   isRollbackPromotion,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { CliError } from '../exitCodes';
 import { Io, print, printJson } from '../io';
 import { CommonOptions, findStage, runSession, Session } from './session';

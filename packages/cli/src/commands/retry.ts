@@ -2,7 +2,7 @@ import {
   Promotion,
   PromotionRefusedError,
 } from '@promotions/backstage-plugin-promotions-common';
-import { isRollbackPromotion } from '@promotions/backstage-plugin-promotions-common/engine';
+import { isRollbackPromotion } from '@promotions/backstage-plugin-promotions-common/internal';
 import { randomUUID } from 'node:crypto';
 import { CliError } from '../exitCodes';
 import { Io } from '../io';

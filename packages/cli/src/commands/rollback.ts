@@ -14,7 +14,7 @@ import {
   memberDecisions,
   personName,
   whyNameVersion,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { CliError } from '../exitCodes';
 import { Io } from '../io';
 import { releaseStages } from '../release/releaseStages';

@@ -4,12 +4,12 @@ import {
   Freight,
   freightVersion,
   PromotionsClient,
+  parseDuration,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   describeExternal,
   didYouMean,
-  parseDuration,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { CliError, ExitCode } from '../exitCodes';
 import { Io, print, printJson } from '../io';
 import { Progress } from '../Progress';

@@ -13,7 +13,7 @@ import {
   omitRepeats,
   stageState,
   versionsIn,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { Io } from '../io';
 import { findingText, isNoteworthy, repeatsCause } from './findingText';
 import {

@@ -2,7 +2,7 @@ import {
   ArtifactInput,
   CreateFreightRequest,
 } from '@promotions/backstage-plugin-promotions-common';
-import { isRecord } from '@promotions/backstage-plugin-promotions-common/engine';
+import { isRecord } from '@promotions/backstage-plugin-promotions-common/internal';
 import { readFile } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import { text } from 'node:stream/consumers';

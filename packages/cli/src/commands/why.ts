@@ -7,7 +7,7 @@ import {
   namedFacts,
   needsAttention,
   omitRepeats,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { Io } from '../io';
 import { readStage, VersionInStage } from '../release/readStage';
 import {

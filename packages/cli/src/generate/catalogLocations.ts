@@ -1,4 +1,4 @@
-import { toHttpUrl } from '@promotions/backstage-plugin-promotions-common/engine';
+import { toHttpUrl } from '@promotions/backstage-plugin-promotions-common/internal';
 import { existsSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { Io } from '../io';

@@ -1,4 +1,4 @@
-import { NAME_PATTERN } from '@promotions/backstage-plugin-promotions-common/engine';
+import { NAME_PATTERN } from '@promotions/backstage-plugin-promotions-common/internal';
 
 const MAX_NAME_LENGTH = 63;
 

@@ -2,7 +2,7 @@ import { parsePipelineDocument } from '@promotions/backstage-plugin-promotions-c
 import {
   moduleOf,
   placesNamed,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { parse } from 'yaml';
 import { builtInKinds } from '../validate/builtInKinds';
 import { unique } from './lists';

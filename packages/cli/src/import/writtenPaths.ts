@@ -6,7 +6,7 @@ import {
   repositoryKey,
   resolvedPath,
   stepValues,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { StepRunner } from '@promotions/backstage-plugin-promotions-node';
 import { GeneratedPipeline, WHOLE_REPOSITORY } from '../generate/Needs';
 import { parseStages } from '../generate/parseStages';

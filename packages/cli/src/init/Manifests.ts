@@ -6,7 +6,7 @@ import { matchesGlob } from '@promotions/backstage-plugin-promotions-common';
 import {
   formatOfFile,
   isRecord,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { posix } from 'node:path';
 import { parseAllDocuments } from 'yaml';
 import { InputFile } from '../generate/readInputs';

@@ -1,4 +1,4 @@
-import { toHttpUrl } from '@promotions/backstage-plugin-promotions-common/engine';
+import { toHttpUrl } from '@promotions/backstage-plugin-promotions-common/internal';
 import { execFile } from 'node:child_process';
 import { realpathSync, statSync } from 'node:fs';
 import { basename, resolve } from 'node:path';

@@ -1,4 +1,4 @@
-import { isSameRepository } from '@promotions/backstage-plugin-promotions-common/engine';
+import { isSameRepository } from '@promotions/backstage-plugin-promotions-common/internal';
 import { posix } from 'node:path';
 import { generatedApplications, isPerPullRequest } from './applicationSets';
 import {

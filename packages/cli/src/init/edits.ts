@@ -1,7 +1,7 @@
 import {
   formatOfFile,
   fullImageName,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { posix } from 'node:path';
 import { keyPath } from '../generate/keyPath';
 import { unique } from '../generate/lists';

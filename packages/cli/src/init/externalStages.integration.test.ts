@@ -1,4 +1,4 @@
-import { placesNamed } from '@promotions/backstage-plugin-promotions-common/engine';
+import { placesNamed } from '@promotions/backstage-plugin-promotions-common/internal';
 import { parseStages } from '../generate/parseStages';
 import { toYaml } from '../generate/toYaml';
 import { validateOffline } from '../validate/validateOffline';

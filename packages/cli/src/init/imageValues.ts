@@ -1,7 +1,7 @@
 import {
   isRecord,
   splitImage,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { Fields, Key, textAt, valueAt } from './Manifests';
 
 /** A YAML value that contains the tag of an image. */

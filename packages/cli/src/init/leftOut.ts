@@ -1,4 +1,4 @@
-import { fullImageName } from '@promotions/backstage-plugin-promotions-common/engine';
+import { fullImageName } from '@promotions/backstage-plugin-promotions-common/internal';
 import { posix } from 'node:path';
 import {
   environmentOf,

@@ -1,7 +1,7 @@
 import {
   splitKey,
   NAME_PATTERN,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { CliError } from '../exitCodes';
 import { imageValues, scalarValue, versionScalars } from './imageValues';
 import { isInside, joinPath, Key, nameIn, textAt, valueAt } from './Manifests';

@@ -2,7 +2,7 @@ import { PipelineDocument } from '@promotions/backstage-plugin-promotions-common
 import {
   registryUrl,
   strategySteps,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { objectKeys } from './deployingObject';
 import { Draft, PipelineStage, Stage } from './model';
 import {

@@ -1,4 +1,4 @@
-import { registryUrl } from '@promotions/backstage-plugin-promotions-common/engine';
+import { registryUrl } from '@promotions/backstage-plugin-promotions-common/internal';
 import { isGrantableCluster } from '../generate/administration/grants';
 import { Controller } from './controllers';
 import { environmentOf, PRODUCTION_RANK } from '../generate/environmentNames';

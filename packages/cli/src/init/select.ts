@@ -1,4 +1,4 @@
-import { didYouMean } from '@promotions/backstage-plugin-promotions-common/engine';
+import { didYouMean } from '@promotions/backstage-plugin-promotions-common/internal';
 import { CliError } from '../exitCodes';
 import { mentions } from '../generate/environmentNames';
 import { unique } from '../generate/lists';

@@ -1,4 +1,4 @@
-import { selectRegistryTags } from '@promotions/backstage-plugin-promotions-common/engine';
+import { selectRegistryTags } from '@promotions/backstage-plugin-promotions-common/internal';
 import { unique } from '../generate/lists';
 import { toWholeMatch } from '../import/kargo/patterns';
 import { isPlaceholder } from './imageValues';

@@ -1,4 +1,4 @@
-import { didYouMean } from '@promotions/backstage-plugin-promotions-common/engine';
+import { didYouMean } from '@promotions/backstage-plugin-promotions-common/internal';
 import { execFileSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';

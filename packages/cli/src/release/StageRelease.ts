@@ -16,7 +16,7 @@ import {
   setName,
   isRollbackPromotion,
   supersededBy,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { randomUUID } from 'node:crypto';
 import {
   boardFreight,

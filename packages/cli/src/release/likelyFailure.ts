@@ -1,5 +1,5 @@
 import { BoardStage } from '@promotions/backstage-plugin-promotions-common';
-import { findLikelyFailure } from '@promotions/backstage-plugin-promotions-common/engine';
+import { findLikelyFailure } from '@promotions/backstage-plugin-promotions-common/internal';
 import { Session } from '../commands/session';
 
 /** A request that waits, such as for an approval, would otherwise show its failure only afterwards. */

@@ -5,7 +5,7 @@ import {
 import {
   isRollbackPromotion,
   stepJobUrl,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 
 const ENDINGS: Partial<Record<ReleaseState, string>> = {
   Succeeded: 'is released in',

@@ -2,7 +2,7 @@ import {
   Decision,
   Promotion,
 } from '@promotions/backstage-plugin-promotions-common';
-import { promotionNoun } from '@promotions/backstage-plugin-promotions-common/engine';
+import { promotionNoun } from '@promotions/backstage-plugin-promotions-common/internal';
 import { Session } from '../commands/session';
 
 /** Names the outside change that a new promotion overwrites, if there is one. */

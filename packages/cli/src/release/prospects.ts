@@ -13,7 +13,7 @@ import {
   objectionsInStatus,
   StageExplanation,
   warningsToForce,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { boardFreight, findStage } from '../commands/session';
 import { CliError } from '../exitCodes';
 import { explanationText, VersionInStage } from './readStage';

@@ -7,7 +7,7 @@ import {
 import {
   explainStage,
   StageExplanation,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { boardFreight, findStage, Session } from '../commands/session';
 
 /** The situation of one version in one stage. */

@@ -17,7 +17,7 @@ import {
   setName,
   isMergeAwaitingUpstream,
   toGoal,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { CliError } from '../exitCodes';
 import {
   blockingWarnings,

@@ -3,7 +3,7 @@ import {
   formatList,
   parenthetical,
   versionsIn,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { boardFreight, Session, versionArgument } from '../commands/session';
 import { CliError } from '../exitCodes';
 import { VersionInStage } from './readStage';

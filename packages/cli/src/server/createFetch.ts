@@ -1,7 +1,7 @@
 import {
   describeMissingTls,
   VERSION_HEADER,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { CliError } from '../exitCodes';
 import { Io, print } from '../io';
 import { versionWarning } from '../version';

@@ -1,6 +1,6 @@
 import { AppConfig } from '@backstage/config';
 import { FileConfigSource } from '@backstage/config-loader';
-import { isRecord } from '@promotions/backstage-plugin-promotions-common/engine';
+import { isRecord } from '@promotions/backstage-plugin-promotions-common/internal';
 import { parse } from 'yaml';
 import { Io } from '../io';
 

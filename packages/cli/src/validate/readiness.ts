@@ -1,5 +1,5 @@
 import { StageReadiness } from '@promotions/backstage-plugin-promotions-common';
-import { READINESS_TITLES } from '@promotions/backstage-plugin-promotions-common/engine';
+import { READINESS_TITLES } from '@promotions/backstage-plugin-promotions-common/internal';
 import { Io, print } from '../io';
 import { connect, ServerOptions } from '../server/connect';
 

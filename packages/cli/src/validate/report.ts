@@ -5,7 +5,7 @@ import {
 import {
   excerptOffset,
   withExcerpts,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 
 export interface FileResult {
   file: string;

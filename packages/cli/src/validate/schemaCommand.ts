@@ -1,4 +1,4 @@
-import { editorSchema } from '@promotions/backstage-plugin-promotions-common/engine';
+import { editorSchema } from '@promotions/backstage-plugin-promotions-common/internal';
 import { ExitCode } from '../exitCodes';
 import { Io, printJson } from '../io';
 import { builtInKinds } from './builtInKinds';

@@ -17,11 +17,11 @@ import {
 import {
   isRecord,
   withCustomKinds,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   ConfigError,
   readWebhookSecrets,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { resolve } from 'node:path';
 import { Io } from '../io';
 import { builtInKinds } from './builtInKinds';

@@ -10,7 +10,7 @@ import {
 import {
   runToEnd,
   validateDocument,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { builtInKinds } from './builtInKinds';
 
 /** Refuses only the addresses that no grant can allow. */

@@ -21,7 +21,7 @@ import {
   Pipeline,
   Policy as PromotionPolicy,
 } from '@promotions/backstage-plugin-promotions-common';
-import { CheckRequest } from '@promotions/backstage-plugin-promotions-common/engine';
+import { CheckRequest } from '@promotions/backstage-plugin-promotions-backend/planner';
 import express from 'express';
 import { TestDatabase } from '../databases';
 import { createTestEngine, noSecrets, outboundTo } from '../engine';

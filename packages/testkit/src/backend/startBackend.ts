@@ -17,7 +17,7 @@ import { AuthorizeResult } from '@backstage/plugin-permission-common';
 import { JsonObject } from '@backstage/types';
 import promotionsPlugin from '@promotions/backstage-plugin-promotions-backend';
 import { PromotionsClient } from '@promotions/backstage-plugin-promotions-common';
-import { setTemporaryDirectory } from '@promotions/backstage-plugin-promotions-node/engine';
+import { setTemporaryDirectory } from '@promotions/backstage-plugin-promotions-node/internal';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -5,7 +5,7 @@ import {
   Stage,
   StageDocument,
 } from '@promotions/backstage-plugin-promotions-common';
-import { normalizeStage } from '@promotions/backstage-plugin-promotions-common/engine';
+import { normalizeStage } from '@promotions/backstage-plugin-promotions-common/internal';
 import { pipeline, stage } from '../fixtures/records';
 
 /** A stage with one step. Without upstream stages, it takes freight directly. */

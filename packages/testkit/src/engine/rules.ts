@@ -1,5 +1,5 @@
 import { Freeze, Policy } from '@promotions/backstage-plugin-promotions-common';
-import { PeopleDirectory } from '@promotions/backstage-plugin-promotions-common/engine';
+import { PeopleDirectory } from '@promotions/backstage-plugin-promotions-common/internal';
 import { RulesAccess } from '@promotions/backstage-plugin-promotions-backend/internal';
 
 const DAY = 86_400_000;

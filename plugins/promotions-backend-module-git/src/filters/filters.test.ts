@@ -1,6 +1,6 @@
 import { mockServices } from '@backstage/backend-test-utils';
 import { CommitArtifact } from '@promotions/backstage-plugin-promotions-common';
-import { changeRequestsOf } from '@promotions/backstage-plugin-promotions-common/engine';
+import { changeRequestsOf } from '@promotions/backstage-plugin-promotions-common/internal';
 import { AttributeRevisions } from '@promotions/backstage-plugin-promotions-node';
 import { BareRemote } from '@promotions/testkit/git';
 import { join } from 'node:path';

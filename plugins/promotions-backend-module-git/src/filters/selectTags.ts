@@ -1,4 +1,4 @@
-import { readVersion } from '@promotions/backstage-plugin-promotions-common/engine';
+import { readVersion } from '@promotions/backstage-plugin-promotions-common/internal';
 import { Access } from '../git/environment';
 import { git, GitCall, gitOutput } from '../git/Git';
 import { GitContext } from '../sources/config';

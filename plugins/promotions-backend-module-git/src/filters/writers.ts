@@ -1,5 +1,5 @@
 import { FoundRevision } from '@promotions/backstage-plugin-promotions-node';
-import { changeRequestIn } from '@promotions/backstage-plugin-promotions-common/engine';
+import { changeRequestIn } from '@promotions/backstage-plugin-promotions-common/internal';
 import { GitCall, gitOutput } from '../git/Git';
 
 /** A merge of more commits than this was not made for a promotion. */

@@ -1,5 +1,5 @@
 import { StepProblem } from '@promotions/backstage-plugin-promotions-common';
-import { isRollbackPromotion } from '@promotions/backstage-plugin-promotions-common/engine';
+import { isRollbackPromotion } from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   ForgeCall,
   PullRequestProvider,

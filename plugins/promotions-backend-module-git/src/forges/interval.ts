@@ -1,6 +1,6 @@
 import { Config } from '@backstage/config';
 import { readDuration } from '@promotions/backstage-plugin-promotions-node';
-import { ConfigError } from '@promotions/backstage-plugin-promotions-node/engine';
+import { ConfigError } from '@promotions/backstage-plugin-promotions-node/internal';
 
 /** Allowed range of the pull request polling interval, in milliseconds. */
 export const INTERVAL_LIMITS = {

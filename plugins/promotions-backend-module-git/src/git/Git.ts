@@ -6,7 +6,7 @@ import {
 import {
   HostError,
   temporaryDirectory,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { existsSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { Access, gitEnvironment, needsGitSuffix, redact } from './environment';

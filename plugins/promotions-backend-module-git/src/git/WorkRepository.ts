@@ -6,7 +6,7 @@ import {
 import {
   CommitReader,
   parseJson,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { existsSync } from 'node:fs';
 import {
   lstat,

@@ -6,7 +6,7 @@ import {
   Cache,
   PushContext,
   ResultCache,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { commitReader } from './commitReader';
 import { Access } from './environment';
 import { git, GitCall, gitOutput } from './Git';

@@ -1,7 +1,7 @@
 import {
   CommitReader,
   CommittedFile,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { randomUUID } from 'node:crypto';
 import { git, GitCall } from './Git';
 

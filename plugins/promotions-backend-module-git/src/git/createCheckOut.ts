@@ -1,5 +1,5 @@
 import { repositoryName } from '@promotions/backstage-plugin-promotions-common';
-import { CheckOut } from '@promotions/backstage-plugin-promotions-node/engine';
+import { CheckOut } from '@promotions/backstage-plugin-promotions-node/internal';
 import { checkTag, COMMIT_HASH } from './arguments';
 import { Cloner } from './Cloner';
 import { GitLimits } from './limits';

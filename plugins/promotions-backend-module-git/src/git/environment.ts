@@ -8,7 +8,7 @@ import {
   Cache,
   inheritedEnvironment,
   temporaryDirectory,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { networkEnvironment } from './network';
 
 export type Credentials = NonNullable<GrantedRepository['credentials']>;

@@ -1,4 +1,4 @@
-import { hostFailureOf } from '@promotions/backstage-plugin-promotions-node/engine';
+import { hostFailureOf } from '@promotions/backstage-plugin-promotions-node/internal';
 import { until } from '@promotions/testkit/engine';
 import { TestServer } from '@promotions/testkit/net';
 import { Outbound } from '@promotions/backstage-plugin-promotions-node';

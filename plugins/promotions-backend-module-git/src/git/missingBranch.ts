@@ -1,5 +1,5 @@
 import { repositoryName } from '@promotions/backstage-plugin-promotions-common';
-import { temporaryDirectory } from '@promotions/backstage-plugin-promotions-node/engine';
+import { temporaryDirectory } from '@promotions/backstage-plugin-promotions-node/internal';
 import { Access } from './environment';
 import { defaultBranch } from './remote';
 

@@ -1,6 +1,6 @@
 /** Applies the backend's proxy and certificate authorities to git. */
 
-import { describeMissingTls } from '@promotions/backstage-plugin-promotions-common/engine';
+import { describeMissingTls } from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   describeProxyFailure,
   describeUntrustedCertificate,
@@ -12,7 +12,7 @@ import {
   readCertificates,
   temporaryDirectory,
   trustedCertificates,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { rootCertificates } from 'node:tls';

@@ -8,7 +8,7 @@ import {
   Branches,
   describeCredentials,
   HostError,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { readFile, rm } from 'node:fs/promises';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { checkBranch, checkUrl } from './arguments';

@@ -1,4 +1,4 @@
-import { temporaryDirectory } from '@promotions/backstage-plugin-promotions-node/engine';
+import { temporaryDirectory } from '@promotions/backstage-plugin-promotions-node/internal';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { git } from './Git';

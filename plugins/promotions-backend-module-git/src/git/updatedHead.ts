@@ -1,5 +1,5 @@
 import { PullRequest } from '@promotions/backstage-plugin-promotions-node';
-import { Cache } from '@promotions/backstage-plugin-promotions-node/engine';
+import { Cache } from '@promotions/backstage-plugin-promotions-node/internal';
 import { mergeBases } from './changedPaths';
 import { Access } from './environment';
 import { git, gitOutput } from './Git';

@@ -1,7 +1,7 @@
 import {
   Cache,
   CommittedFile,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import {
   BLOB,
   catFile,

@@ -2,7 +2,7 @@ import {
   Cache,
   HistoryReader,
   LoggedCommit,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 
 /** Maximum number of commits that are cached per branch. */
 const MAX_COMMITS = 5_000;

@@ -1,7 +1,7 @@
 import {
   BranchQuery,
   RepositoryFiles,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { findOpener, readWriters } from '../filters/writers';
 import { Forges } from '../forges/Forges';
 import { GitCall } from '../git/Git';

@@ -1,4 +1,4 @@
-import { changeRequestIn } from '@promotions/backstage-plugin-promotions-common/engine';
+import { changeRequestIn } from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   Branches,
   BranchQuery,
@@ -6,7 +6,7 @@ import {
   HistoryReader,
   RepositoryFiles,
   temporaryDirectory,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { createHash } from 'node:crypto';
 import { Forges } from '../forges/Forges';
 import { commitReader } from '../git/commitReader';

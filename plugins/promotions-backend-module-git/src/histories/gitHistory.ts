@@ -6,7 +6,7 @@ import {
 import {
   ResultCache,
   WithFiles,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { Forges } from '../forges/Forges';
 import { COMMIT_HASH } from '../git/arguments';
 import { Access } from '../git/environment';

@@ -1,4 +1,4 @@
-import { Cache } from '@promotions/backstage-plugin-promotions-node/engine';
+import { Cache } from '@promotions/backstage-plugin-promotions-node/internal';
 import { setTimeout as sleep } from 'node:timers/promises';
 
 /** A clone that has not reached its push by then waits for something else. */

@@ -1,5 +1,5 @@
 import { ResourceLease } from '@promotions/backstage-plugin-promotions-node';
-import { Cache } from '@promotions/backstage-plugin-promotions-node/engine';
+import { Cache } from '@promotions/backstage-plugin-promotions-node/internal';
 import { isDeepStrictEqual } from 'node:util';
 import { fetchBranch } from '../git/unpublished';
 import { Arrivals } from './Arrivals';

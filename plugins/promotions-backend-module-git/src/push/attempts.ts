@@ -1,5 +1,5 @@
 import { repositoryName } from '@promotions/backstage-plugin-promotions-common';
-import { backoffDelay } from '@promotions/backstage-plugin-promotions-common/engine';
+import { backoffDelay } from '@promotions/backstage-plugin-promotions-common/internal';
 import { Push } from './send';
 
 /** @throws Error if `maxAttempts` is reached. */

@@ -1,4 +1,4 @@
-import { Cache } from '@promotions/backstage-plugin-promotions-node/engine';
+import { Cache } from '@promotions/backstage-plugin-promotions-node/internal';
 import { GitCall } from '../git/Git';
 import { WorkRepository } from '../git/WorkRepository';
 

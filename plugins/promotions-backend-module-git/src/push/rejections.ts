@@ -2,7 +2,7 @@ import {
   isTerminal,
   StepContext,
 } from '@promotions/backstage-plugin-promotions-node';
-import { Cache } from '@promotions/backstage-plugin-promotions-node/engine';
+import { Cache } from '@promotions/backstage-plugin-promotions-node/internal';
 import { isAccessDeniedError, isDeclinedPush } from '../git/remote';
 
 /** Attempts that have sent a push which the server did not refuse. */

@@ -1,5 +1,5 @@
 import { CommitArtifact } from '@promotions/backstage-plugin-promotions-common';
-import { changeRequestIn } from '@promotions/backstage-plugin-promotions-common/engine';
+import { changeRequestIn } from '@promotions/backstage-plugin-promotions-common/internal';
 import { pathspecs } from '../filters/paths';
 import { GitError, gitOutput } from '../git/Git';
 

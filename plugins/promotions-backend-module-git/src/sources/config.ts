@@ -3,7 +3,7 @@ import {
   checkTagRule,
   readVersionRange,
   tagRuleFields,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   DiscoveryInput,
   SourceContext,

@@ -5,7 +5,7 @@ import {
 import {
   gitHostName,
   withSharedSystem,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { resolveAccess } from '../git/remote';
 import { gitConfig } from './config';
 import { RepositoryCache } from './RepositoryCache';

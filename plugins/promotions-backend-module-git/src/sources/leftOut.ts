@@ -1,4 +1,4 @@
-import { LeftOut } from '@promotions/backstage-plugin-promotions-common/engine';
+import { LeftOut } from '@promotions/backstage-plugin-promotions-common/internal';
 import { z } from 'zod';
 import { SkippedRevision } from '../filters/selectCommits';
 import { CommitRange, listHashes, LocalRepository } from './commits';

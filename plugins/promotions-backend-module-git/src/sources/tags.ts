@@ -4,8 +4,8 @@ import {
   RankedTag,
   rankTags,
   readVersion,
-} from '@promotions/backstage-plugin-promotions-common/engine';
-import { temporaryDirectory } from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
+import { temporaryDirectory } from '@promotions/backstage-plugin-promotions-node/internal';
 import { Access } from '../git/environment';
 import { listingSignal, listRemote } from '../git/remote';
 import { TagFilter } from './config';

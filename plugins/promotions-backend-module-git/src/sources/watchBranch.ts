@@ -1,6 +1,6 @@
-import { groupLeftOut } from '@promotions/backstage-plugin-promotions-common/engine';
+import { groupLeftOut } from '@promotions/backstage-plugin-promotions-common/internal';
 import { Discovery } from '@promotions/backstage-plugin-promotions-node';
-import { temporaryDirectory } from '@promotions/backstage-plugin-promotions-node/engine';
+import { temporaryDirectory } from '@promotions/backstage-plugin-promotions-node/internal';
 import { z } from 'zod';
 import { selectCommits, skippedNotes } from '../filters/selectCommits';
 import { checkBranch } from '../git/arguments';

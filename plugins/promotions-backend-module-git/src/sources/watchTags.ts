@@ -4,7 +4,7 @@ import {
   groupLeftOut,
   readVersion,
   unusedTags,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { Discovery } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
 import { skippedNotes, SkippedRevision } from '../filters/selectCommits';

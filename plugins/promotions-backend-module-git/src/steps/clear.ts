@@ -1,7 +1,7 @@
 import {
   isRollbackPromotion,
   repositoryKey,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   createStepRunner,
   safePath,

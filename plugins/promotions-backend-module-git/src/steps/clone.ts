@@ -3,7 +3,7 @@ import {
   CLONE_SOURCE,
   isSourceClone,
   repositoryKey,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   createStepRunner,
   safePath,

@@ -3,7 +3,7 @@ import {
   displayVersion,
   freightName,
   isRollbackPromotion,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   StepContext,
   stepOwner,

@@ -1,9 +1,9 @@
-import { backoffDelay } from '@promotions/backstage-plugin-promotions-common/engine';
+import { backoffDelay } from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   PullRequest,
   StepContext,
 } from '@promotions/backstage-plugin-promotions-node';
-import { temporaryDirectory } from '@promotions/backstage-plugin-promotions-node/engine';
+import { temporaryDirectory } from '@promotions/backstage-plugin-promotions-node/internal';
 import { Access } from '../git/environment';
 import { listRemote } from '../git/remote';
 import { MAX_OUTAGE_MS } from './outages';

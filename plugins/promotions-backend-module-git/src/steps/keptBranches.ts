@@ -2,7 +2,7 @@ import {
   PullRequest,
   StepContext,
 } from '@promotions/backstage-plugin-promotions-node';
-import { temporaryDirectory } from '@promotions/backstage-plugin-promotions-node/engine';
+import { temporaryDirectory } from '@promotions/backstage-plugin-promotions-node/internal';
 import { Forge } from '../forges/Forges';
 import { listRemote } from '../git/remote';
 import { hasForeignWork } from './ownCommits';

@@ -1,10 +1,10 @@
-import { escapeForgeText } from '@promotions/backstage-plugin-promotions-common/engine';
+import { escapeForgeText } from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   isTerminal,
   PullRequest,
   StepContext,
 } from '@promotions/backstage-plugin-promotions-node';
-import { PushContext } from '@promotions/backstage-plugin-promotions-node/engine';
+import { PushContext } from '@promotions/backstage-plugin-promotions-node/internal';
 import { Forge } from '../forges/Forges';
 import { conditionOf, outputOf } from './pullRequest';
 

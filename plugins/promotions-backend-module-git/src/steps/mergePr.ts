@@ -1,4 +1,4 @@
-import { mergeFields } from '@promotions/backstage-plugin-promotions-common/engine';
+import { mergeFields } from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   createStepRunner,
   isTerminal,
@@ -12,7 +12,7 @@ import {
 import {
   MergeWait,
   PushContext,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { z } from 'zod';
 import { Forge, Forges } from '../forges/Forges';
 import {

@@ -1,7 +1,7 @@
 import {
   escapeForgeText,
   pullRequestFields,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   createStepRunner,
   HealthCheck,
@@ -11,7 +11,7 @@ import {
   StepContext,
   TerminalError,
 } from '@promotions/backstage-plugin-promotions-node';
-import { isUnknownBranch } from '@promotions/backstage-plugin-promotions-node/engine';
+import { isUnknownBranch } from '@promotions/backstage-plugin-promotions-node/internal';
 import { z } from 'zod';
 import { Forge, Forges } from '../forges/Forges';
 import { PULL_REQUEST_SOURCE } from '../forges/pullRequestSource';

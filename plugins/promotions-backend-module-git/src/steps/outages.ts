@@ -1,4 +1,4 @@
-import { declaredTasks } from '@promotions/backstage-plugin-promotions-common/engine';
+import { declaredTasks } from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   isTerminal,
   StepContext,

@@ -1,9 +1,9 @@
-import { repositoryKey } from '@promotions/backstage-plugin-promotions-common/engine';
+import { repositoryKey } from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   OutsideRevision,
   StepContext,
 } from '@promotions/backstage-plugin-promotions-node';
-import { temporaryDirectory } from '@promotions/backstage-plugin-promotions-node/engine';
+import { temporaryDirectory } from '@promotions/backstage-plugin-promotions-node/internal';
 import { pathsOfMerge } from '../git/changedPaths';
 import { Access } from '../git/environment';
 import { listRemote } from '../git/remote';

@@ -7,7 +7,7 @@ import {
 import {
   forgeStatusOf,
   hostFailureOf,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { isAccessDeniedError, isOutage } from '../git/remote';
 import { ageOf, nextPollDelay } from './forgeLag';
 import { hasOwnThreshold, MAX_OUTAGE_MS } from './outages';

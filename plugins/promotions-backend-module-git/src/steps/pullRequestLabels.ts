@@ -3,7 +3,7 @@ import {
   PullRequest,
   StepContext,
 } from '@promotions/backstage-plugin-promotions-node';
-import { forgeStatusOf } from '@promotions/backstage-plugin-promotions-node/engine';
+import { forgeStatusOf } from '@promotions/backstage-plugin-promotions-node/internal';
 import { Forge } from '../forges/Forges';
 import { assertMayPropose } from '../git/changedPaths';
 import { isOwn } from './pullRequestMarkers';

@@ -2,8 +2,8 @@ import {
   PullRequest,
   StepContext,
 } from '@promotions/backstage-plugin-promotions-node';
-import { escapeForgeText } from '@promotions/backstage-plugin-promotions-common/engine';
-import { PushContext } from '@promotions/backstage-plugin-promotions-node/engine';
+import { escapeForgeText } from '@promotions/backstage-plugin-promotions-common/internal';
+import { PushContext } from '@promotions/backstage-plugin-promotions-node/internal';
 import { Forge } from '../forges/Forges';
 import { findCommitWithChanges } from '../git/changedPaths';
 import { Access } from '../git/environment';

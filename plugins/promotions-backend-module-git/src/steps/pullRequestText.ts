@@ -8,7 +8,7 @@ import {
   isRollbackPromotion,
   memberDecisions,
   describeWithoutStage,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   PullRequest,
   StepContext,

@@ -2,7 +2,7 @@ import {
   createStepRunner,
   isTerminal,
 } from '@promotions/backstage-plugin-promotions-node';
-import { PushContext } from '@promotions/backstage-plugin-promotions-node/engine';
+import { PushContext } from '@promotions/backstage-plugin-promotions-node/internal';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
 import { Forges } from '../forges/Forges';

@@ -1,4 +1,4 @@
-import { repositoryKey } from '@promotions/backstage-plugin-promotions-common/engine';
+import { repositoryKey } from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   PullRequest,
   StepContext,

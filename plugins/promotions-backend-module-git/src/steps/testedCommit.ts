@@ -1,5 +1,5 @@
 import { repositoryName } from '@promotions/backstage-plugin-promotions-common';
-import { repositoryKey } from '@promotions/backstage-plugin-promotions-common/engine';
+import { repositoryKey } from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   isTerminal,
   StepContext,

@@ -2,7 +2,7 @@ import {
   kindOf,
   readTextFile,
 } from '@promotions/backstage-plugin-promotions-node';
-import { followLinks } from '@promotions/backstage-plugin-promotions-node/engine';
+import { followLinks } from '@promotions/backstage-plugin-promotions-node/internal';
 import { hash } from 'node:crypto';
 import { posix } from 'node:path';
 import { Document } from 'yaml';

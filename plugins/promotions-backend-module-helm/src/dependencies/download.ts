@@ -2,7 +2,7 @@ import {
   isInVersionRange,
   readVersion,
   readVersionRange,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   isTerminal,
   Outbound,
@@ -15,7 +15,7 @@ import {
   readJson,
   Registries,
   Session,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { hash } from 'node:crypto';
 import { z } from 'zod';
 

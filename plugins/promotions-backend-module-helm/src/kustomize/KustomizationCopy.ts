@@ -1,4 +1,4 @@
-import { isRecord } from '@promotions/backstage-plugin-promotions-common/engine';
+import { isRecord } from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   FOLDER_LIMITS,
   isTerminal,
@@ -6,7 +6,7 @@ import {
   readTextFile,
   TerminalError,
 } from '@promotions/backstage-plugin-promotions-node';
-import { followLinks } from '@promotions/backstage-plugin-promotions-node/engine';
+import { followLinks } from '@promotions/backstage-plugin-promotions-node/internal';
 import { copyFile, mkdir, stat, writeFile } from 'node:fs/promises';
 import { dirname, join, posix, relative, sep } from 'node:path';
 import { asYaml } from '../programs/asYaml';

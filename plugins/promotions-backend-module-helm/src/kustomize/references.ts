@@ -1,4 +1,4 @@
-import { isRecord } from '@promotions/backstage-plugin-promotions-common/engine';
+import { isRecord } from '@promotions/backstage-plugin-promotions-common/internal';
 
 /**
  * A `resource` is a file or a kustomization, a `source` a file with an optional

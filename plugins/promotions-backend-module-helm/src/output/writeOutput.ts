@@ -8,7 +8,7 @@ import {
   TerminalError,
   writeTextFile,
 } from '@promotions/backstage-plugin-promotions-node';
-import { followLinks } from '@promotions/backstage-plugin-promotions-node/engine';
+import { followLinks } from '@promotions/backstage-plugin-promotions-node/internal';
 import { posix } from 'node:path';
 import { z } from 'zod';
 import { OutputFiles } from './manifests';

@@ -4,7 +4,7 @@ import {
   StepContext,
   TerminalError,
 } from '@promotions/backstage-plugin-promotions-node';
-import { temporaryDirectory } from '@promotions/backstage-plugin-promotions-node/engine';
+import { temporaryDirectory } from '@promotions/backstage-plugin-promotions-node/internal';
 import { mkdir, mkdtemp, realpath, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { isolatedEnvironment } from './environment';

@@ -1,4 +1,4 @@
-import { inheritedEnvironment } from '@promotions/backstage-plugin-promotions-node/engine';
+import { inheritedEnvironment } from '@promotions/backstage-plugin-promotions-node/internal';
 import { join } from 'node:path';
 
 /**

@@ -1,7 +1,7 @@
 import { Config } from '@backstage/config';
 import { readDuration } from '@promotions/backstage-plugin-promotions-node';
 import { isAbsolute } from 'node:path';
-import { ConfigError } from '@promotions/backstage-plugin-promotions-node/engine';
+import { ConfigError } from '@promotions/backstage-plugin-promotions-node/internal';
 
 /** The configuration under `promotions.helm` or `promotions.kustomize`. */
 export interface ProgramOptions {

@@ -4,9 +4,10 @@ import {
   TerminalError,
   writeTextFile,
 } from '@promotions/backstage-plugin-promotions-node';
-import { followLinks } from '@promotions/backstage-plugin-promotions-node/engine';
+import { followLinks } from '@promotions/backstage-plugin-promotions-node/internal';
 import { posix } from 'node:path';
 import { isNode, isScalar, Scalar, stringify } from 'yaml';
+import { isRecord } from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   ChartFile,
   lockDigest,
@@ -19,7 +20,6 @@ import { listChart } from '../helm/chart';
 import { withSandbox } from '../programs/Program';
 import { helmUpdateChartConfig } from './config';
 import { Tools } from './tools';
-import { isRecord } from '@promotions/backstage-plugin-promotions-common/engine';
 
 /**
  * `helm-update-chart`: sets versions in `Chart.yaml`, and then works like `helm

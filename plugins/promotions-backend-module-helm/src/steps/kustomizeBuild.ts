@@ -4,7 +4,7 @@ import {
   StepContext,
   TerminalError,
 } from '@promotions/backstage-plugin-promotions-node';
-import { followLinks } from '@promotions/backstage-plugin-promotions-node/engine';
+import { followLinks } from '@promotions/backstage-plugin-promotions-node/internal';
 import { HelmCharts } from '../kustomize/HelmCharts';
 import { KustomizationCopy } from '../kustomize/KustomizationCopy';
 import {

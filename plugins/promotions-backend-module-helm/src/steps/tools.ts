@@ -4,7 +4,7 @@ import {
   CheckOut,
   Login,
   Registries,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { DependencyBuilder } from '../dependencies/DependencyBuilder';
 import { readProgramOptions } from '../programs/options';
 import { HELM, KUSTOMIZE, Program, Sandbox } from '../programs/Program';

@@ -1,4 +1,4 @@
-import { sendRequest } from '@promotions/backstage-plugin-promotions-node/engine';
+import { sendRequest } from '@promotions/backstage-plugin-promotions-node/internal';
 import { NO_NETWORK_SETTINGS, setEnvironment } from '@promotions/testkit/net';
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';

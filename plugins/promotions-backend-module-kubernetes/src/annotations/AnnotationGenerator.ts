@@ -2,14 +2,14 @@ import {
   annotationOf,
   IMAGE_ANNOTATION,
   refOf,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   DraftAccess,
   DraftSpec,
   GeneratedSpec,
   Generation,
   PipelineGenerator,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { assignStages, ONLY_STAGE } from './assignStages';
 import { buildStage } from './buildStage';
 import { chooseImage } from './chooseImage';

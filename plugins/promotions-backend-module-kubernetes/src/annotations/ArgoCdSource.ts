@@ -1,5 +1,5 @@
-import { ARGOCD_ANNOTATIONS as KEYS } from '@promotions/backstage-plugin-promotions-common/engine';
-import { Cache } from '@promotions/backstage-plugin-promotions-node/engine';
+import { ARGOCD_ANNOTATIONS as KEYS } from '@promotions/backstage-plugin-promotions-common/internal';
+import { Cache } from '@promotions/backstage-plugin-promotions-node/internal';
 import { isDeepStrictEqual } from 'node:util';
 import {
   ApplicationInventory,

@@ -1,4 +1,4 @@
-import { formatList } from '@promotions/backstage-plugin-promotions-common/engine';
+import { formatList } from '@promotions/backstage-plugin-promotions-common/internal';
 import { isRefusal } from '../cluster/errors';
 import { WORKLOAD_KINDS, WorkloadKind } from '../workloads/kinds';
 import { WorkloadState } from '../workloads/state';

@@ -1,8 +1,6 @@
-import {
-  KUBERNETES_ANNOTATIONS as KEYS,
-  matchesGlob,
-} from '@promotions/backstage-plugin-promotions-common/engine';
-import { isLongRunning } from '@promotions/backstage-plugin-promotions-node/engine';
+import { KUBERNETES_ANNOTATIONS as KEYS } from '@promotions/backstage-plugin-promotions-common/internal';
+import { matchesGlob } from '@promotions/backstage-plugin-promotions-common';
+import { isLongRunning } from '@promotions/backstage-plugin-promotions-node/internal';
 import { isDeepStrictEqual } from 'node:util';
 import { Clusters } from '../cluster';
 import { parseSelector } from '../watch/labelSelector';

@@ -1,7 +1,5 @@
-import {
-  baseName,
-  matchesGlob,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+import { baseName } from '@promotions/backstage-plugin-promotions-common/internal';
+import { matchesGlob } from '@promotions/backstage-plugin-promotions-common';
 import { matchesLabels } from '../watch/labelSelector';
 import { Member } from './member';
 import { StageRow } from './settings';

@@ -1,4 +1,4 @@
-import { controllerCheckType } from '@promotions/backstage-plugin-promotions-common/engine';
+import { controllerCheckType } from '@promotions/backstage-plugin-promotions-common/internal';
 import { ALL_IMAGES } from '../workloads/imageVersion';
 import { digest } from '../gitops/healthCheck';
 import { keyOf, Member } from './member';

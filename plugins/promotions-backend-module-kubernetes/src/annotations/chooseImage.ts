@@ -3,7 +3,7 @@ import {
   formatList,
   IMAGE_ANNOTATION,
   splitImage,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { selectImages } from '../workloads/imageVersion';
 import { Member } from './member';
 

@@ -1,8 +1,8 @@
-import { formatList } from '@promotions/backstage-plugin-promotions-common/engine';
+import { formatList } from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   DraftAccess,
   DraftSpec,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { GitSource } from '../argocdApi/inventory';
 import {
   describeHealthMembers,

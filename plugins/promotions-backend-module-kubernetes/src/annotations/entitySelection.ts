@@ -3,9 +3,9 @@ import {
   ARGOCD_ANNOTATIONS as KEYS,
   formatList,
   formerRefsOf,
-  matchesGlob,
   refOf,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
+import { matchesGlob } from '@promotions/backstage-plugin-promotions-common';
 import {
   ApplicationInventory,
   ApplicationSummary,

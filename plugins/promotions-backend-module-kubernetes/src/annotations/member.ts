@@ -1,4 +1,4 @@
-import { splitImage } from '@promotions/backstage-plugin-promotions-common/engine';
+import { splitImage } from '@promotions/backstage-plugin-promotions-common/internal';
 import { ApplicationSummary } from '../argocdApi/inventory';
 import { WorkloadKind } from '../workloads/kinds';
 

@@ -4,9 +4,9 @@ import {
   NAME_HELP,
   NAME_PATTERN,
   toEntityFilter,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { z } from 'zod';
-import { ConfigError } from '@promotions/backstage-plugin-promotions-node/engine';
+import { ConfigError } from '@promotions/backstage-plugin-promotions-node/internal';
 import { readSetting } from '../readList';
 import { labelSelector } from '../watch/labelSelector';
 

@@ -1,8 +1,8 @@
 import {
   annotationOf,
   KUBERNETES_ANNOTATIONS as KEYS,
-  matchesGlob,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
+import { matchesGlob } from '@promotions/backstage-plugin-promotions-common';
 import { LabelRequirement, parseSelector } from '../watch/labelSelector';
 import { WorkloadState } from '../workloads/state';
 import { findOtherOwner } from './entitySelection';

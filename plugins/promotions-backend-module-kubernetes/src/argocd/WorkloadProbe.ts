@@ -1,7 +1,7 @@
 import {
   isLongRunning,
   pickSet,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { ArgoCdInstance } from '../argocdApi/ArgoCdInstance';
 import { SeenWorkload } from '../workloads/pods';
 import { ToolWorkloads } from '../workloads/ToolWorkloads';

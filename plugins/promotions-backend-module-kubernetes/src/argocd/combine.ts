@@ -1,4 +1,4 @@
-import { targetHealth } from '@promotions/backstage-plugin-promotions-common/engine';
+import { targetHealth } from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   ConditionReport,
   SeenDeployment,

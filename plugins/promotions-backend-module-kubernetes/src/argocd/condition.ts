@@ -6,7 +6,7 @@ import {
   CanaryActions,
   withClosedWindow,
   withSharedSystem,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
 import { Canaries } from '../canaries/Canaries';

@@ -1,4 +1,4 @@
-import { controllerCheckType } from '@promotions/backstage-plugin-promotions-common/engine';
+import { controllerCheckType } from '@promotions/backstage-plugin-promotions-common/internal';
 import { HealthCheck } from '@promotions/backstage-plugin-promotions-node';
 import { blockingCheck } from '../gitops/healthCheck';
 import { Application } from './application';

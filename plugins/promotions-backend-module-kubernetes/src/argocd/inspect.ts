@@ -1,5 +1,5 @@
-import { commitOf } from '@promotions/backstage-plugin-promotions-common/engine';
-import { isOutage } from '@promotions/backstage-plugin-promotions-node/engine';
+import { commitOf } from '@promotions/backstage-plugin-promotions-common/internal';
+import { isOutage } from '@promotions/backstage-plugin-promotions-node/internal';
 import {
   describeMissing,
   findMissing,

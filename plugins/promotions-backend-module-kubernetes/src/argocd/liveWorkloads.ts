@@ -1,14 +1,14 @@
-import { SeenWorkload } from '../workloads/pods';
-import { sortImages } from '../workloads/images';
 import {
   baseName,
   isRolling,
   splitImage,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   isLongRunning,
   pickSet,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
+import { SeenWorkload } from '../workloads/pods';
+import { sortImages } from '../workloads/images';
 import { ApplicationState } from './state';
 import { isSameResource, WorkloadList } from './workloads';
 

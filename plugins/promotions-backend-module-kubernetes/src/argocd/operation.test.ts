@@ -2,7 +2,7 @@ import { createMockStepContext } from '@promotions/backstage-plugin-promotions-n
 import {
   argoCdFacts,
   argoCdState,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import assert from 'node:assert';
 import { Application, REFRESH } from './application';
 import { SyncContext } from './context';

@@ -2,13 +2,13 @@ import { StepRecord } from '@promotions/backstage-plugin-promotions-common';
 import {
   expectedWaitOf,
   sentence,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   argoCdFacts,
   argoCdState,
   describeFailedHooks,
   isSyncOutage,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
 import { controllerText } from '../watch/objects';

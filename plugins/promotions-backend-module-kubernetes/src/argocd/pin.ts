@@ -1,4 +1,4 @@
-import { isSameRepository } from '@promotions/backstage-plugin-promotions-common/engine';
+import { isSameRepository } from '@promotions/backstage-plugin-promotions-common/internal';
 import { findMissing, hasOtherRoute, isPinned } from '../gitops/promoted';
 import { Application, sourcesOf } from './application';
 import { SyncContext } from './context';

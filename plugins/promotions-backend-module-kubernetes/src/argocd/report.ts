@@ -4,7 +4,7 @@ import {
   ROLLOUT_ANALYZING,
   ROLLOUT_PAUSED,
   SYNC_WINDOW_CLOSED,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   ConditionReport,
   DeployedSource,
@@ -13,7 +13,7 @@ import {
   aboutOtherVersion,
   argoCdDeployment,
   pickSet,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { z } from 'zod';
 import {
   controllerText,

@@ -1,4 +1,4 @@
-import { OTHER_CHANGE } from '@promotions/backstage-plugin-promotions-common/engine';
+import { OTHER_CHANGE } from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   ConditionReport,
   isTerminal,

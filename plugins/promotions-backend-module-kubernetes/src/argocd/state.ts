@@ -7,7 +7,7 @@ import {
   Diagnosis,
   pickSet,
   unhealthyResources,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { isDeepStrictEqual } from 'node:util';
 import { findRollouts, Rollouts } from '../canaries/state';
 import { digest } from '../gitops/healthCheck';

@@ -1,4 +1,4 @@
-import { rolloutState } from '@promotions/backstage-plugin-promotions-common/engine';
+import { rolloutState } from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   isTerminal,
   StepResult,
@@ -7,7 +7,7 @@ import {
 import {
   EngineWithdrawal,
   PushContext,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
 import { ClusterError, retryWhileUnavailable } from '../cluster';

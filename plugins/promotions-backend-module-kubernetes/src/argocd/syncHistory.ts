@@ -1,8 +1,8 @@
 import {
   AppliedChange,
   MAX_APPLIED_CHANGES,
-} from '@promotions/backstage-plugin-promotions-common/engine';
-import { pickSet } from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
+import { pickSet } from '@promotions/backstage-plugin-promotions-node/internal';
 import { isDeepStrictEqual } from 'node:util';
 import {
   Application,

@@ -1,7 +1,5 @@
-import {
-  evaluateWindows,
-  parseDuration,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+import { evaluateWindows } from '@promotions/backstage-plugin-promotions-common/internal';
+import { parseDuration } from '@promotions/backstage-plugin-promotions-common';
 import { minimatch } from 'minimatch';
 import { Cluster } from '../cluster';
 import { readProjects } from './projects';

@@ -2,7 +2,7 @@ import { SourceContext } from '@promotions/backstage-plugin-promotions-node';
 import {
   WakeContext,
   WatchHandle,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { GrantContext } from '../cluster/Clusters';
 import { ObjectLocation } from '../watch/objects';
 import { Application } from './application';

@@ -1,5 +1,7 @@
-import { isSameRepository } from '@promotions/backstage-plugin-promotions-common/engine';
-import { splitImage } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  isSameRepository,
+  splitImage,
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { TerminalError } from '@promotions/backstage-plugin-promotions-node';
 import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';

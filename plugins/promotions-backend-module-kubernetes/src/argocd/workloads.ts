@@ -1,17 +1,17 @@
-import { digest } from '../gitops/healthCheck';
-import { hasFlagger } from '../workloads/kinds';
-import { SeenWorkload } from '../workloads/pods';
-import { sortImages } from '../workloads/images';
 import {
   baseName,
   splitImage,
   Workload,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   ArgoCdFacts,
   isLongRunning,
   listVersionedWorkloads,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
+import { digest } from '../gitops/healthCheck';
+import { hasFlagger } from '../workloads/kinds';
+import { SeenWorkload } from '../workloads/pods';
+import { sortImages } from '../workloads/images';
 import { Application, ResourceRef } from './application';
 
 /** A workload as its Application lists it. */

@@ -2,7 +2,7 @@ import {
   OutboundResponse,
   readCertificates,
   sendRequest,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { Agent } from 'node:http';
 import { ClusterError } from '../cluster';
 import { lines } from '../cluster/proxy';

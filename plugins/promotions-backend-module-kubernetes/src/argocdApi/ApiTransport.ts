@@ -1,7 +1,7 @@
 import {
   Cache,
   ResultCache,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { Application } from '../argocd/application';
 import { Selection } from '../argocd/selection';
 import { ApplicationState } from '../argocd/state';

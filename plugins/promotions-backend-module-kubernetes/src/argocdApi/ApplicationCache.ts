@@ -1,5 +1,5 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
-import { Cache } from '@promotions/backstage-plugin-promotions-node/engine';
+import { Cache } from '@promotions/backstage-plugin-promotions-node/internal';
 import { isDeepStrictEqual } from 'node:util';
 import { Application } from '../argocd/application';
 import { WATCHED_APPLICATIONS } from '../argocd/state';

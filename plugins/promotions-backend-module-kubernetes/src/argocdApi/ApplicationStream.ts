@@ -1,7 +1,7 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
-import { backoffDelay } from '@promotions/backstage-plugin-promotions-common/engine';
+import { backoffDelay } from '@promotions/backstage-plugin-promotions-common/internal';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { resultWithin } from '@promotions/backstage-plugin-promotions-node/engine';
+import { resultWithin } from '@promotions/backstage-plugin-promotions-node/internal';
 import { ClusterError } from '../cluster';
 import { CutCounter } from '../watch/CutMonitor';
 import { keyOf, ObjectName } from '../watch/ObjectIndex';

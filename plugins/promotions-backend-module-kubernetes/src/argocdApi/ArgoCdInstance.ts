@@ -1,6 +1,6 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
 import { setMaxListeners } from 'node:events';
-import { resultWithin } from '@promotions/backstage-plugin-promotions-node/engine';
+import { resultWithin } from '@promotions/backstage-plugin-promotions-node/internal';
 import { linkToApplication } from '../argocd/urls';
 import { CutMonitor } from '../watch/CutMonitor';
 import { ObjectName } from '../watch/ObjectIndex';

@@ -1,4 +1,4 @@
-import { backoffDelay } from '@promotions/backstage-plugin-promotions-common/engine';
+import { backoffDelay } from '@promotions/backstage-plugin-promotions-common/internal';
 import { ClusterError } from '../cluster';
 
 /**

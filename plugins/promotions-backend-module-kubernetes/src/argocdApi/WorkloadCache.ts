@@ -1,6 +1,6 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
-import { isRolling } from '@promotions/backstage-plugin-promotions-common/engine';
-import { WatchHandle } from '@promotions/backstage-plugin-promotions-node/engine';
+import { isRolling } from '@promotions/backstage-plugin-promotions-common/internal';
+import { WatchHandle } from '@promotions/backstage-plugin-promotions-node/internal';
 import { WorkloadList } from '../argocd/workloads';
 import { keyOf, ObjectName } from '../watch/ObjectIndex';
 import { Reading, RereadCache } from '../watch/RereadCache';

@@ -3,7 +3,7 @@ import {
   hostFailureOf,
   isOutage,
   isUnknownCa,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { isTerminal } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
 import { ClusterError } from '../cluster';

@@ -1,4 +1,4 @@
-import { FULL_COMMIT_HASH } from '@promotions/backstage-plugin-promotions-common/engine';
+import { FULL_COMMIT_HASH } from '@promotions/backstage-plugin-promotions-common/internal';
 import { posix } from 'node:path';
 import { Application } from '../argocd/application';
 import { GitSource } from './inventory';

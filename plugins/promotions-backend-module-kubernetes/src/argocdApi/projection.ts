@@ -1,7 +1,7 @@
 import {
   argoCdFacts,
   listVersionedWorkloads,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { Application, projectOf } from '../argocd/application';
 import { ApplicationState, applicationState } from '../argocd/state';
 import { annotationOf } from '../watch/objects';

@@ -1,4 +1,4 @@
-import { isLongRunning } from '@promotions/backstage-plugin-promotions-node/engine';
+import { isLongRunning } from '@promotions/backstage-plugin-promotions-node/internal';
 import { ResourceRef } from '../argocd/application';
 import { namePrimary, withPrimary } from '../workloads/flagger';
 import { ListedWorkload } from '../argocd/workloads';

@@ -1,4 +1,4 @@
-import { Cache } from '@promotions/backstage-plugin-promotions-node/engine';
+import { Cache } from '@promotions/backstage-plugin-promotions-node/internal';
 import { ResourceRef } from '../argocd/application';
 import { keyOf, ObjectName } from '../watch/ObjectIndex';
 import { listImages, PodSpecOwner } from '../workloads/images';

@@ -3,13 +3,13 @@ import {
   CanaryAction,
   canaryPosition,
   describeCanary,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { TerminalError } from '@promotions/backstage-plugin-promotions-node';
 import {
   Cache,
   CanaryActionContext,
   CanaryActions,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { ApplicationState } from '../argocd/state';
 import { describeMissingToken } from '../argocdApi/ApiApplications';
 import { ArgoCdClient } from '../argocdApi/ArgoCdClient';

@@ -1,4 +1,4 @@
-import { Canary } from '@promotions/backstage-plugin-promotions-common/engine';
+import { Canary } from '@promotions/backstage-plugin-promotions-common/internal';
 import { ResourceRef } from '../argocd/application';
 import { ArgoCdClient } from '../argocdApi/ArgoCdClient';
 import { ObjectLocation } from '../watch/objects';

@@ -1,9 +1,9 @@
 import {
   baseName,
   Canary,
-  parseDuration,
   splitImage,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
+import { parseDuration } from '@promotions/backstage-plugin-promotions-common';
 import { KubeObject } from '../cluster';
 import { controllerText } from '../watch/objects';
 

@@ -4,11 +4,11 @@ import {
   hasCanaryDetails,
   ROLLOUT_ANALYZING,
   ROLLOUT_PAUSED,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   ArgoCdFacts,
   unhealthyResources,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { Application } from '../argocd/application';
 import { markTraffic, SeenWorkload } from '../workloads/pods';
 import type { ApplicationState } from '../argocd/state';

@@ -5,7 +5,7 @@ import {
 import {
   HostFailure,
   hostFailureOfStatus,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { z } from 'zod';
 
 export const CREDENTIALS_KEY = 'promotions.kubernetes.credentials';

@@ -1,5 +1,5 @@
 import { AuthService, DiscoveryService } from '@backstage/backend-plugin-api';
-import { parseExactJson } from '@promotions/backstage-plugin-promotions-common/engine';
+import { parseExactJson } from '@promotions/backstage-plugin-promotions-common/internal';
 import { z } from 'zod';
 import { ClusterAuth, ListedCluster } from './ClusterAuth';
 import { ClusterError, notKubernetes, toClusterError } from './errors';

@@ -3,8 +3,8 @@ import {
   Landing,
   mayBreakManifests,
   sentence,
-} from '@promotions/backstage-plugin-promotions-common/engine';
-import { describeFluxCause } from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
+import { describeFluxCause } from '@promotions/backstage-plugin-promotions-node/internal';
 import { describeMissing, IF_VERSION_CHANGED } from '../gitops/promoted';
 import { controllerText } from '../watch/objects';
 import { Link } from './chain';

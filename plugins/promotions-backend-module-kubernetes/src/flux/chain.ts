@@ -1,4 +1,4 @@
-import { matchesGlob } from '@promotions/backstage-plugin-promotions-common/engine';
+import { matchesGlob } from '@promotions/backstage-plugin-promotions-common';
 import {
   isTerminal,
   TerminalError,

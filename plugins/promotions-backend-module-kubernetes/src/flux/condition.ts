@@ -2,7 +2,7 @@ import {
   OTHER_CHANGE,
   targetHealth,
   versionScorer,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   ConditionReport,
   createConditionSource,
@@ -13,7 +13,7 @@ import {
   fluxAliases,
   pickSet,
   withSharedSystem,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { z } from 'zod';
 import { clusterName } from '../cluster/errors';
 import { assertMovedCheckOwned, checkReport } from '../gitops/healthCheck';

@@ -1,4 +1,4 @@
-import { isSameRepository } from '@promotions/backstage-plugin-promotions-common/engine';
+import { isSameRepository } from '@promotions/backstage-plugin-promotions-common/internal';
 import { OutsideRevision } from '@promotions/backstage-plugin-promotions-node';
 import { posix } from 'node:path';
 import { Blocker } from './blockers';

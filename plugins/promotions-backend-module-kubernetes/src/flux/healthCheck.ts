@@ -1,12 +1,10 @@
-import {
-  commitOf,
-  freightMatchesRevision,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+import { commitOf } from '@promotions/backstage-plugin-promotions-common/internal';
+import { freightMatchesRevision } from '@promotions/backstage-plugin-promotions-common';
 import { HealthCheck } from '@promotions/backstage-plugin-promotions-node';
 import {
   fluxAliases,
   pickSet,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { blockingCheck } from '../gitops/healthCheck';
 import { ReconcileContext } from './context';
 import { FluxObject } from './objects';

@@ -1,4 +1,4 @@
-import { GIT_STEP } from '@promotions/backstage-plugin-promotions-common/engine';
+import { GIT_STEP } from '@promotions/backstage-plugin-promotions-common/internal';
 import { Clusters } from '../cluster';
 import { findSuspension } from './blockers';
 import { chainOf, ignoreTerminal, Link, readOwner, readSources } from './chain';

@@ -1,4 +1,4 @@
-import { rolloutState } from '@promotions/backstage-plugin-promotions-common/engine';
+import { rolloutState } from '@promotions/backstage-plugin-promotions-common/internal';
 import { z } from 'zod';
 import { requestsSchema } from './requests';
 

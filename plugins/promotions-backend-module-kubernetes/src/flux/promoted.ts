@@ -1,5 +1,5 @@
 import { artifactVersion } from '@promotions/backstage-plugin-promotions-common';
-import { commitOf } from '@promotions/backstage-plugin-promotions-common/engine';
+import { commitOf } from '@promotions/backstage-plugin-promotions-common/internal';
 import { expectPushed, findMissing } from '../gitops/promoted';
 import { Link } from './chain';
 import { ReconcileContext } from './context';

@@ -2,7 +2,7 @@ import {
   MAX_APPLIED_CHANGES,
   OTHER_CHANGE,
   targetHealth,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   ConditionReport,
   SourceContext,
@@ -17,7 +17,7 @@ import {
   namesOwnResource,
   pickSet,
   readFluxStatus,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { WatchedKind } from '../watch/ObjectIndex';
 import { controllerText, sharedWith } from '../watch/objects';
 import {

@@ -1,10 +1,10 @@
 import { Freight } from '@promotions/backstage-plugin-promotions-common';
-import { imagesIn } from '@promotions/backstage-plugin-promotions-common/engine';
+import { imagesIn } from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   ConditionReport,
   SourceContext,
 } from '@promotions/backstage-plugin-promotions-node';
-import { pickSet } from '@promotions/backstage-plugin-promotions-node/engine';
+import { pickSet } from '@promotions/backstage-plugin-promotions-node/internal';
 import { ObjectLocation } from '../watch/objects';
 import { combineHealth } from '../workloads/combineHealth';
 import { sortImages } from '../workloads/images';

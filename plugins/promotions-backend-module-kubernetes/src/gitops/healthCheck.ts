@@ -1,7 +1,7 @@
 import {
   Controller,
   controllerCheckType,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   ConditionReport,
   HealthCheck,

@@ -1,7 +1,7 @@
 import { coreServices } from '@backstage/backend-plugin-api';
 import { mockServices } from '@backstage/backend-test-utils';
 import gitModule from '@promotions/backstage-plugin-promotions-backend-module-git';
-import { explainStage } from '@promotions/backstage-plugin-promotions-common/engine';
+import { explainStage } from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   provideService,
   RunningBackend,

@@ -2,7 +2,7 @@ import {
   commitOf,
   isSameRepository,
   outsideLikeness,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   OutsideRevision,
   StepContext,

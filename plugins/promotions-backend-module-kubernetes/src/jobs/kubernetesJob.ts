@@ -1,4 +1,4 @@
-import { stepLimits } from '@promotions/backstage-plugin-promotions-common/engine';
+import { stepLimits } from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   createStepRunner,
   StepContext,

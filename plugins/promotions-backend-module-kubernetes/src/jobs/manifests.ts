@@ -1,4 +1,4 @@
-import { StepLimits } from '@promotions/backstage-plugin-promotions-common/engine';
+import { StepLimits } from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   StepContext,
   stepOwner,

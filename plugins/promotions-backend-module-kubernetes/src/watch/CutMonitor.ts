@@ -1,5 +1,5 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
-import { StreamMonitor } from '@promotions/backstage-plugin-promotions-node/engine';
+import { StreamMonitor } from '@promotions/backstage-plugin-promotions-node/internal';
 import { ClusterError } from '../cluster';
 
 /** A restart cuts a stream too, but not this often in a row. */

@@ -1,4 +1,4 @@
-import { WatchHandle } from '@promotions/backstage-plugin-promotions-node/engine';
+import { WatchHandle } from '@promotions/backstage-plugin-promotions-node/internal';
 import { isDeepStrictEqual } from 'node:util';
 import { Kind, KubeObject } from '../cluster';
 import { matchesLabels, parseSelector } from './labelSelector';

@@ -1,6 +1,6 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
-import { backoffDelay } from '@promotions/backstage-plugin-promotions-common/engine';
-import { WatchHandle } from '@promotions/backstage-plugin-promotions-node/engine';
+import { backoffDelay } from '@promotions/backstage-plugin-promotions-common/internal';
+import { WatchHandle } from '@promotions/backstage-plugin-promotions-node/internal';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Cluster, ClusterError, KubeObject } from '../cluster';
 import { isRefusal } from '../cluster/errors';

@@ -1,7 +1,7 @@
 import {
   resultWithin,
   WatchHandle,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import pLimit from 'p-limit';
 import { IDLE_TIMEOUT_MS } from './ObjectWatch';
 

@@ -6,7 +6,7 @@ import {
 import {
   WakeContext,
   WatchHandle,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { Clusters, KubeObject } from '../cluster';
 import { clusterName } from '../cluster/errors';
 import { CutMonitor } from './CutMonitor';

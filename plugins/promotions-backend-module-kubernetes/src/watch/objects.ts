@@ -1,4 +1,4 @@
-import { matchesGlob } from '@promotions/backstage-plugin-promotions-common/engine';
+import { matchesGlob } from '@promotions/backstage-plugin-promotions-common';
 import {
   ConditionReport,
   OutboundNeeds,
@@ -6,7 +6,7 @@ import {
   StepContext,
   TerminalError,
 } from '@promotions/backstage-plugin-promotions-node';
-import { condenseError } from '@promotions/backstage-plugin-promotions-node/engine';
+import { condenseError } from '@promotions/backstage-plugin-promotions-node/internal';
 import { z } from 'zod';
 import { KubeObject, objectName, locationFields } from '../cluster';
 

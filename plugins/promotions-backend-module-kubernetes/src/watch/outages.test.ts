@@ -2,7 +2,7 @@ import { mockServices } from '@backstage/backend-test-utils';
 import {
   diagnoseFailure,
   hostFailureOf,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { createMockSourceContext } from '@promotions/backstage-plugin-promotions-node/testUtils';
 import { TestResponse, TestServer } from '@promotions/testkit/net';
 import { setTimeout as timersSleep } from 'node:timers/promises';

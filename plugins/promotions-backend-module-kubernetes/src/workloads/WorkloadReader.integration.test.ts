@@ -1,5 +1,5 @@
 import { mockServices } from '@backstage/backend-test-utils';
-import { WatchHandle } from '@promotions/backstage-plugin-promotions-node/engine';
+import { WatchHandle } from '@promotions/backstage-plugin-promotions-node/internal';
 import { bindRole } from '../__testUtils__/bindRole';
 import { ControlPlane } from '../__testUtils__/ControlPlane';
 import { role as jobsRole, workloadsRole } from '../__testUtils__/manual';

@@ -1,9 +1,9 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
-import { Workload } from '@promotions/backstage-plugin-promotions-common/engine';
+import { Workload } from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   isLongRunning,
   ResultCache,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { isRefusal } from '../cluster/errors';
 import { REFUSED_RETRY_MS } from '../watch/ObjectWatch';
 import { RereadCache } from '../watch/RereadCache';

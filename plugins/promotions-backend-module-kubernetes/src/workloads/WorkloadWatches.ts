@@ -2,7 +2,7 @@ import { LoggerService } from '@backstage/backend-plugin-api';
 import {
   Cache,
   WatchHandle,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { Cluster, Clusters, Kind, KubeObject } from '../cluster';
 import { isRefusal } from '../cluster/errors';
 import { CutMonitor } from '../watch/CutMonitor';

@@ -1,9 +1,9 @@
 import {
   OTHER_CHANGE,
   targetHealth,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { ConditionReport } from '@promotions/backstage-plugin-promotions-node';
-import { pickSet } from '@promotions/backstage-plugin-promotions-node/engine';
+import { pickSet } from '@promotions/backstage-plugin-promotions-node/internal';
 import { describeFailingPods } from './pods';
 import { ROLLED_OUT } from './rollout';
 import { InspectedWorkload } from './WorkloadReader';

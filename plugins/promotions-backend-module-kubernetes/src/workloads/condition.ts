@@ -1,7 +1,7 @@
 import {
   baseName,
   splitImage,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   ConditionReport,
   createConditionSource,
@@ -12,7 +12,7 @@ import {
 import {
   pickSet,
   withSharedSystem,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { z } from 'zod';
 import { NAME_OR_SELECTOR, needsSelection } from '../argocd/selection';
 import { locationFields, objectName } from '../cluster';

@@ -3,9 +3,9 @@ import {
   fullImageName,
   IMAGE_ANNOTATION,
   splitImage,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { SeenDeployment } from '@promotions/backstage-plugin-promotions-node';
-import { ArgoCdState } from '@promotions/backstage-plugin-promotions-node/engine';
+import { ArgoCdState } from '@promotions/backstage-plugin-promotions-node/internal';
 
 /** The value of `revisionFrom` that shows all images, and takes none for the version. */
 export const ALL_IMAGES = 'image:*';

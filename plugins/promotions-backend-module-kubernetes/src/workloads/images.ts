@@ -1,7 +1,7 @@
 import {
   baseName,
   splitImage,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 
 type Containers = Array<{ image?: string }>;
 

@@ -5,7 +5,7 @@ import {
   splitImage,
   summarizeNewest,
   Workload,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { sortImages } from './images';
 
 /** A workload before it is assigned to the object that deploys it. */

@@ -1,8 +1,8 @@
 import {
   DEPLOYMENT_PAUSED,
   ROLLOUT_PAUSED,
-} from '@promotions/backstage-plugin-promotions-common/engine';
-import { Diagnosis } from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
+import { Diagnosis } from '@promotions/backstage-plugin-promotions-node/internal';
 import { PodGroup } from './pods';
 import { describeShortfall, FAILED_CREATE, Progress } from './progress';
 import { WorkloadState } from './state';

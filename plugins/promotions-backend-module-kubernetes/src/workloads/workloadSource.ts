@@ -3,7 +3,7 @@ import {
   ConditionSource,
   createConditionSource,
 } from '@promotions/backstage-plugin-promotions-node';
-import { withSharedSystem } from '@promotions/backstage-plugin-promotions-node/engine';
+import { withSharedSystem } from '@promotions/backstage-plugin-promotions-node/internal';
 import { z } from 'zod';
 import { Clusters, objectName, locationFields } from '../cluster';
 import { clusterName } from '../cluster/errors';

@@ -10,7 +10,7 @@ import {
   promotionsExtensionPoint,
   SourceContext,
 } from '@promotions/backstage-plugin-promotions-node';
-import { Registries } from '@promotions/backstage-plugin-promotions-node/engine';
+import { Registries } from '@promotions/backstage-plugin-promotions-node/internal';
 import {
   createDiscoveryTrigger,
   discoveringDocument,

@@ -8,7 +8,7 @@ import {
   Address,
   parseJson,
   Session,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { z } from 'zod';
 import { Descriptor, Manifest, Repository } from '../registry/Repository';
 

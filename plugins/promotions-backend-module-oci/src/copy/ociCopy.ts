@@ -1,4 +1,4 @@
-import { withoutScheme } from '@promotions/backstage-plugin-promotions-common/engine';
+import { withoutScheme } from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   createStepRunner,
   isTerminal,
@@ -12,7 +12,7 @@ import {
   readAddress,
   Registries,
   TAG,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { z } from 'zod';
 import { tagOfVersion } from '../registry/manifests';
 import { readReference } from '../registry/reference';

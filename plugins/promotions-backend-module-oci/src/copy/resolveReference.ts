@@ -1,7 +1,7 @@
 import { Freight } from '@promotions/backstage-plugin-promotions-common';
-import { withoutScheme } from '@promotions/backstage-plugin-promotions-common/engine';
+import { withoutScheme } from '@promotions/backstage-plugin-promotions-common/internal';
 import { TerminalError } from '@promotions/backstage-plugin-promotions-node';
-import { readAddress } from '@promotions/backstage-plugin-promotions-node/engine';
+import { readAddress } from '@promotions/backstage-plugin-promotions-node/internal';
 import { readReference, Reference, referenceOf } from '../registry/reference';
 
 export interface ResolvedReference extends Reference {

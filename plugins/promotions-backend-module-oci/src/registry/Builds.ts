@@ -1,7 +1,7 @@
 import {
   readJson,
   Session,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { z } from 'zod';
 import {
   digestOfTag,

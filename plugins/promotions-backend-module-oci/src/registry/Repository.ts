@@ -4,7 +4,7 @@ import {
   nextPageQuery,
   readJson,
   Session,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { Readable } from 'node:stream';
 import { z } from 'zod';
 import {

@@ -1,5 +1,5 @@
 import { ConfigReader } from '@backstage/config';
-import { networkFetch } from '@promotions/backstage-plugin-promotions-node/engine';
+import { networkFetch } from '@promotions/backstage-plugin-promotions-node/internal';
 import {
   NO_NETWORK_SETTINGS,
   setEnvironment,

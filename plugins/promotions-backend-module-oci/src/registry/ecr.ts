@@ -3,7 +3,7 @@ import { Config } from '@backstage/config';
 import {
   Login,
   networkFetch,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { SignatureV4 } from '@smithy/signature-v4';
 import { z } from 'zod';
 import { awsCredentials } from './awsCredentials';

@@ -1,4 +1,4 @@
-import { Session } from '@promotions/backstage-plugin-promotions-node/engine';
+import { Session } from '@promotions/backstage-plugin-promotions-node/internal';
 import { hash } from 'node:crypto';
 import { z } from 'zod';
 

@@ -1,9 +1,9 @@
-import { withoutScheme } from '@promotions/backstage-plugin-promotions-common/engine';
+import { withoutScheme } from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   Address,
   addressOf,
   Registries,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { Repository } from './Repository';
 
 /** Versions have no scheme, so the grant decides whether TLS is used. */

@@ -1,4 +1,4 @@
-import { readAddress } from '@promotions/backstage-plugin-promotions-node/engine';
+import { readAddress } from '@promotions/backstage-plugin-promotions-node/internal';
 import { chartConfig, imageConfig } from '../sources/config';
 import { provenanceOf } from './provenance';
 

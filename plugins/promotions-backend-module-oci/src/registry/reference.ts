@@ -2,12 +2,12 @@ import {
   ChartArtifact,
   ImageArtifact,
 } from '@promotions/backstage-plugin-promotions-common';
-import { splitImage } from '@promotions/backstage-plugin-promotions-common/engine';
+import { splitImage } from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   Address,
   readAddress,
   TAG,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { isDigest, tagOfVersion } from './manifests';
 
 /** An image or chart in a registry. */

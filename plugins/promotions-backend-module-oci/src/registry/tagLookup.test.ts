@@ -1,5 +1,5 @@
 import { isTerminal } from '@promotions/backstage-plugin-promotions-node';
-import { Registries } from '@promotions/backstage-plugin-promotions-node/engine';
+import { Registries } from '@promotions/backstage-plugin-promotions-node/internal';
 import { outboundTo } from '@promotions/testkit/engine';
 import { TestResponse, TestServer } from '@promotions/testkit/net';
 import { tagLookup } from './tagLookup';

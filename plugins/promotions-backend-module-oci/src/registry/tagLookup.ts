@@ -3,7 +3,7 @@ import {
   HostError,
   Registries,
   TagLookup,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { isDigest } from './manifests';
 import { openRepository } from './openRepository';
 import { readReference } from './reference';

@@ -6,7 +6,7 @@ import {
 import {
   basicAuth,
   Registries,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { workloadIdentityLogin } from './workloadIdentity';
 
 // The credentials and both registries are simulated. Nothing is sent.

@@ -6,7 +6,7 @@ import {
   Login,
   networkFetch,
   parseJson,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import type { GoogleAuth } from 'google-auth-library';
 import { z } from 'zod';
 

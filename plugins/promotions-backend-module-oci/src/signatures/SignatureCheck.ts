@@ -1,4 +1,4 @@
-import { SessionCache } from '@promotions/backstage-plugin-promotions-node/engine';
+import { SessionCache } from '@promotions/backstage-plugin-promotions-node/internal';
 import { hash } from 'node:crypto';
 import { attachmentTag, Repository } from '../registry/Repository';
 import { isSignatureLayer } from './bundles';

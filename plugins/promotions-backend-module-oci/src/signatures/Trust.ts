@@ -1,7 +1,7 @@
 import { Config } from '@backstage/config';
 import { matchesGlob } from '@promotions/backstage-plugin-promotions-common';
 import { TerminalError } from '@promotions/backstage-plugin-promotions-node';
-import { parseJson } from '@promotions/backstage-plugin-promotions-node/engine';
+import { parseJson } from '@promotions/backstage-plugin-promotions-node/internal';
 import { Bundle } from '@sigstore/bundle';
 import { ASN1Obj, crypto, dsse, X509Certificate } from '@sigstore/core';
 import { TrustedRoot } from '@sigstore/protobuf-specs';

@@ -1,5 +1,5 @@
 import { matchesGlob } from '@promotions/backstage-plugin-promotions-common';
-import { repositoryKey } from '@promotions/backstage-plugin-promotions-common/engine';
+import { repositoryKey } from '@promotions/backstage-plugin-promotions-common/internal';
 import { Bundle } from '@sigstore/bundle';
 import { z } from 'zod';
 

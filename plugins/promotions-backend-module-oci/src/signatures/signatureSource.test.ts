@@ -1,6 +1,6 @@
 import { ConfigReader } from '@backstage/config';
-import { parseGates } from '@promotions/backstage-plugin-promotions-common/engine';
-import { Registries } from '@promotions/backstage-plugin-promotions-node/engine';
+import { parseGates } from '@promotions/backstage-plugin-promotions-common/internal';
+import { Registries } from '@promotions/backstage-plugin-promotions-node/internal';
 import { createSignatureSource } from './signatureSource';
 import { Trust } from './Trust';
 

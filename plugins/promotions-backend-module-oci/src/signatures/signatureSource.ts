@@ -14,7 +14,7 @@ import {
   Address,
   readAddress,
   Registries,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { openRepository } from '../registry/openRepository';
 import { readReference, referenceOf } from '../registry/reference';
 import { signatureConfig, SignatureConfig } from './config';

@@ -1,9 +1,9 @@
-import { LeftOut } from '@promotions/backstage-plugin-promotions-common/engine';
+import { LeftOut } from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   Address,
   listTags,
   Session,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { hash } from 'node:crypto';
 import { Build, Builds } from '../registry/Builds';
 import { Selection } from './config';

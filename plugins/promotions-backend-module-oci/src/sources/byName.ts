@@ -1,4 +1,4 @@
-import { LeftOut } from '@promotions/backstage-plugin-promotions-common/engine';
+import { LeftOut } from '@promotions/backstage-plugin-promotions-common/internal';
 import { Selection } from './config';
 import {
   BuildIndex,

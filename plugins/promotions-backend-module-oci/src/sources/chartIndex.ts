@@ -1,7 +1,7 @@
 import {
   chartVersions,
   Session,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { z } from 'zod';
 import { annotations, provenanceOf } from '../registry/provenance';
 import { BuildIndex, TaggedBuild } from './BuildIndex';

@@ -1,5 +1,5 @@
 import { defaultArtifactName } from '@promotions/backstage-plugin-promotions-common';
-import { withoutScheme } from '@promotions/backstage-plugin-promotions-common/engine';
+import { withoutScheme } from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   createFreightSource,
   FreightSource,
@@ -9,7 +9,7 @@ import {
   Registries,
   registryName,
   withSharedSystem,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { tagOfVersion } from '../registry/manifests';
 import { loadChartIndex } from './chartIndex';
 import { chartConfig } from './config';

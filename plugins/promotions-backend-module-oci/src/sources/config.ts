@@ -2,11 +2,11 @@ import {
   checkTagRule,
   readVersionRange,
   tagRuleFields,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   readAddress,
   TAG,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { z } from 'zod';
 
 const patterns = z

@@ -3,7 +3,7 @@ import {
   groupLeftOut,
   rankOf,
   selectRegistryTags,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   Discovery,
   DiscoveryInput,

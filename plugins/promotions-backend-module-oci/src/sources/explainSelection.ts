@@ -1,5 +1,5 @@
 import { Artifact } from '@promotions/backstage-plugin-promotions-common';
-import { unusedTags } from '@promotions/backstage-plugin-promotions-common/engine';
+import { unusedTags } from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   Discovery,
   KnownArtifact,

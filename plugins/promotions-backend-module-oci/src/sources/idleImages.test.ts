@@ -2,7 +2,7 @@ import {
   DiscoveredArtifact,
   Outbound,
 } from '@promotions/backstage-plugin-promotions-node';
-import { Registries } from '@promotions/backstage-plugin-promotions-node/engine';
+import { Registries } from '@promotions/backstage-plugin-promotions-node/internal';
 import {
   discoveringDocument,
   fakeDate,

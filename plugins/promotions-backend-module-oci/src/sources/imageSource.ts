@@ -1,5 +1,5 @@
 import { defaultArtifactName } from '@promotions/backstage-plugin-promotions-common';
-import { withoutScheme } from '@promotions/backstage-plugin-promotions-common/engine';
+import { withoutScheme } from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   createFreightSource,
   FreightSource,
@@ -9,7 +9,7 @@ import {
   Registries,
   registryName,
   withSharedSystem,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { tagLookup } from '../registry/tagLookup';
 import { imageConfig } from './config';
 import { discover } from './discover';

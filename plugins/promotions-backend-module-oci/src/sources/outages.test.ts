@@ -4,7 +4,7 @@ import {
   diagnoseFailure,
   hostFailureOf,
   Registries,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { outboundTo } from '@promotions/testkit/engine';
 import { TestResponse, TestServer } from '@promotions/testkit/net';
 import { createImageSource } from './imageSource';

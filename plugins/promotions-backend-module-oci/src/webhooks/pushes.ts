@@ -1,7 +1,7 @@
 import {
   parseJson,
   readAddress,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { z } from 'zod';
 
 const text = z.string().min(1).max(1024);

@@ -1,6 +1,6 @@
 import { AuthenticationError, InputError } from '@backstage/errors';
 import { PromotionsExtensionPoint } from '@promotions/backstage-plugin-promotions-node';
-import { parseJson } from '@promotions/backstage-plugin-promotions-node/engine';
+import { parseJson } from '@promotions/backstage-plugin-promotions-node/internal';
 import express, { Router } from 'express';
 import PromiseRouter from 'express-promise-router';
 import { isAuthentic } from './authentication';

@@ -9,7 +9,7 @@ import {
   parsePipelineDocumentInSlices,
   sentence,
   withExcerpts,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { createHash } from 'node:crypto';
 import { Environments } from '../outbound/environments/Environments';
 import { runInSlices } from '../lib/timeSlices';

@@ -3,7 +3,7 @@ import { ForgeApi } from '@promotions/backstage-plugin-promotions-node';
 import {
   ForgePauses,
   ResolvedRepository,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { HostPauses } from './HostPauses';
 
 it.each([

@@ -1,6 +1,6 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
-import { backoffDelay } from '@promotions/backstage-plugin-promotions-common/engine';
-import { ForgePauses } from '@promotions/backstage-plugin-promotions-node/engine';
+import { backoffDelay } from '@promotions/backstage-plugin-promotions-common/internal';
+import { ForgePauses } from '@promotions/backstage-plugin-promotions-node/internal';
 import { hostOf } from './references';
 
 /** Backstage's URL reader does not expose `Retry-After`. */

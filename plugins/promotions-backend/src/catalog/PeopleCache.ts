@@ -7,7 +7,7 @@ import { ServiceUnavailableError } from '@backstage/errors';
 import {
   resultWithin,
   Cache,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { withTimeoutMessage } from '../lib/timeout';
 import type { CatalogPeopleOptions } from './people';
 

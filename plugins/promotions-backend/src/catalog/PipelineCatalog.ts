@@ -3,7 +3,7 @@ import { Entity, stringifyEntityRef } from '@backstage/catalog-model';
 import { NotFoundError, ServiceUnavailableError } from '@backstage/errors';
 import { PipelineSummary } from '@promotions/backstage-plugin-promotions-common';
 import pLimit from 'p-limit';
-import { ForgePauses } from '@promotions/backstage-plugin-promotions-node/engine';
+import { ForgePauses } from '@promotions/backstage-plugin-promotions-node/internal';
 import { fileOf, isTemplateRef } from '../database/identityMatching/locations';
 import { GeneratedStore } from '../database/generated/GeneratedStore';
 import { preferDeclared } from '../database/generated/preferDeclared';

@@ -2,7 +2,7 @@ import { AuthService, LoggerService } from '@backstage/backend-plugin-api';
 import {
   resultWithin,
   ResultCache,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { Store } from '../database/Store';
 import { CatalogReader, findEntity } from './entities';
 import { GeneratedPipelines } from './generated/GeneratedPipelines';

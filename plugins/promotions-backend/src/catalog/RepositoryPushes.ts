@@ -4,7 +4,7 @@ import {
   azureRepository,
   bitbucketServerCloneUrl,
   bitbucketServerPageUrl,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { Store } from '../database/Store';
 import { KeyedBatcher } from '../lib/KeyedBatcher';
 

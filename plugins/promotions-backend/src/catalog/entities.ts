@@ -6,7 +6,7 @@ import {
 import { Entity } from '@backstage/catalog-model';
 import { CatalogService } from '@backstage/plugin-catalog-node';
 import { PIPELINE_REF_ANNOTATION } from '@promotions/backstage-plugin-promotions-common';
-import { FROM_TEMPLATE } from '@promotions/backstage-plugin-promotions-common/engine';
+import { FROM_TEMPLATE } from '@promotions/backstage-plugin-promotions-common/internal';
 
 /** Entities fetched by ref per catalog request. */
 export const FETCH_BATCH_SIZE = 500;

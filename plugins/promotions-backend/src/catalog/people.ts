@@ -2,7 +2,7 @@ import { AuthService, LoggerService } from '@backstage/backend-plugin-api';
 import { Entity } from '@backstage/catalog-model';
 import { ServiceUnavailableError } from '@backstage/errors';
 import { ApprovalGate } from '@promotions/backstage-plugin-promotions-common';
-import { PeopleDirectory } from '@promotions/backstage-plugin-promotions-common/engine';
+import { PeopleDirectory } from '@promotions/backstage-plugin-promotions-common/internal';
 import { CatalogReader } from './entities';
 import { People } from '../engine/administration/rules';
 import { ownersOf } from '../permissions/resources';

@@ -2,7 +2,7 @@ import { UrlReaderService } from '@backstage/backend-plugin-api';
 import { NotModifiedError } from '@backstage/errors';
 import { DocumentError } from '@promotions/backstage-plugin-promotions-common';
 import { legacyHookDecode } from '@exodus/bytes/encoding-lite.js';
-import { resultWithin } from '@promotions/backstage-plugin-promotions-node/engine';
+import { resultWithin } from '@promotions/backstage-plugin-promotions-node/internal';
 import { messageOf } from '../lib/messageOf';
 
 export type ReadResult =

@@ -6,7 +6,7 @@ import {
   StepRecord,
 } from '@promotions/backstage-plugin-promotions-common';
 import { Knex } from 'knex';
-import { TypedTimelineEntry } from '@promotions/backstage-plugin-promotions-common/engine';
+import { TypedTimelineEntry } from '@promotions/backstage-plugin-promotions-common/internal';
 import { Database } from './database';
 import { TimelineRow, toEntry } from './history/timeline';
 import { fromJson } from './sql/rows';

@@ -1,5 +1,5 @@
 import { DatabaseService } from '@backstage/backend-plugin-api';
-import { DeclarationsOf } from '@promotions/backstage-plugin-promotions-common/engine';
+import { DeclarationsOf } from '@promotions/backstage-plugin-promotions-common/internal';
 import { Knex } from 'knex';
 import { setImmediate } from 'node:timers/promises';
 import { Environments } from '../outbound/environments/Environments';

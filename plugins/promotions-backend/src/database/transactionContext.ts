@@ -1,5 +1,5 @@
 import { Environment } from '@promotions/backstage-plugin-promotions-common';
-import { DeclarationsOf } from '@promotions/backstage-plugin-promotions-common/engine';
+import { DeclarationsOf } from '@promotions/backstage-plugin-promotions-common/internal';
 import { Knex } from 'knex';
 import { Environments } from '../outbound/environments/Environments';
 

@@ -3,7 +3,7 @@ import { PipelineSummary } from '@promotions/backstage-plugin-promotions-common'
 import {
   resultWithin,
   Cache,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 
 const MAX_AGE_MS = 60_000;
 /** After this time the caller continues with stored data, as in an outage. */

@@ -2,13 +2,13 @@ import { ConflictError, NotFoundError } from '@backstage/errors';
 import { Promotion } from '@promotions/backstage-plugin-promotions-common';
 import {
   isUnfinished,
-  Pass,
   PipelineSnapshot,
   Wait,
-  Waking,
   MissingFreightError,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { Pass } from '../planner/pass/planPass';
+import { Waking } from '../planner/pass/wake';
 import {
   PipelineChanges,
   RevisionConflictError,

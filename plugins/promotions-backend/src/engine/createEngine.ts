@@ -1,13 +1,13 @@
 import { ConflictError, NotFoundError } from '@backstage/errors';
 import { PipelineSummary } from '@promotions/backstage-plugin-promotions-common';
-import { resultWithin } from '@promotions/backstage-plugin-promotions-node/engine';
+import { resultWithin } from '@promotions/backstage-plugin-promotions-node/internal';
+import { isRetryable } from '@promotions/backstage-plugin-promotions-common/internal';
 import * as administration from './administration/administration';
 import { readBoard } from './queries/board';
 import { changePipeline, PipelineAccess } from './changePipeline';
 import * as commands from './commands';
 import { decisions } from './queries/decisions';
 import * as environments from './administration/environments';
-import { isRetryable } from '@promotions/backstage-plugin-promotions-common/engine';
 import { getPromotion } from './queries/getPromotion';
 import { getRun, getTask } from './queries/getRun';
 import { inboxOf } from './queries/inbox';

@@ -1,7 +1,5 @@
-import {
-  EarlierRelease,
-  UntypedPassChanges,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+import { EarlierRelease } from '@promotions/backstage-plugin-promotions-common/internal';
+import { UntypedPassChanges } from '../planner/pass/changes';
 import { Store } from '../database/Store';
 import { readFacts } from './work/facts';
 import { ofPromotion } from './work/work';

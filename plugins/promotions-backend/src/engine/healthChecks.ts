@@ -1,5 +1,5 @@
 import { ConditionWatch } from '@promotions/backstage-plugin-promotions-common';
-import { PipelineSnapshot } from '@promotions/backstage-plugin-promotions-common/engine';
+import { PipelineSnapshot } from '@promotions/backstage-plugin-promotions-common/internal';
 import { keyOf } from '../database/conditions/stageWatches';
 
 /**

@@ -1,8 +1,8 @@
 import {
   findLanding,
   findRolloutProblem,
-  withLanding,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
+import { withLanding } from '../planner/pass/landings';
 import type { EngineSnapshot, PipelineAccess } from './changePipeline';
 
 /** Updates how far the running promotions have landed, from their stored steps. */

@@ -19,7 +19,7 @@ import {
   declaredOrigin,
   requestFor,
   requireFreight,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { Actor } from './callers';
 import { EngineSnapshot } from './administration/rules';
 

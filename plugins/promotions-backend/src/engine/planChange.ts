@@ -1,11 +1,10 @@
 import {
-  Pass,
-  planArchived,
-  planPass,
   withRequestsBound,
   withRejectionsBound,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { ulid } from 'ulid';
+import { Pass, planPass } from '../planner/pass/planPass';
+import { planArchived } from '../planner/pass/archived';
 import { changesBetween } from '../database/snapshots/difference';
 import { PipelineChanges } from '../database/Store';
 import { EngineSnapshot } from './administration/rules';

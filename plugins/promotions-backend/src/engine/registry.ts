@@ -1,5 +1,5 @@
 import { ConflictError, InputError } from '@backstage/errors';
-import { USES_PATTERN } from '@promotions/backstage-plugin-promotions-common/engine';
+import { USES_PATTERN } from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   CommitHistory,
   ConditionSource,
@@ -13,7 +13,7 @@ import {
   PipelineGenerator,
   StreamMonitor,
   StreamRegistry,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 
 /**
  * The extensions that pipelines can use, keyed by their names in documents.

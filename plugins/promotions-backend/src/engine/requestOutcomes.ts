@@ -1,15 +1,17 @@
-import { Promotion } from '@promotions/backstage-plugin-promotions-common';
 import {
+  Promotion,
   compareFreight,
+} from '@promotions/backstage-plugin-promotions-common';
+import {
   ENGINE_ACTOR,
   formatList,
-  isBlockedApproval,
   NewTimelineEntry,
   personName,
   promotionName,
   supersededBy,
   versionIn,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
+import { isBlockedApproval } from '../planner/pass/approvers';
 import { StoredState } from '../database/snapshots/difference';
 import { Alert } from '../database/types/outboxMessages';
 

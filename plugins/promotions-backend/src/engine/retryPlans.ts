@@ -1,13 +1,15 @@
 import { Promotion } from '@promotions/backstage-plugin-promotions-common';
 import {
-  appendTimeline,
   ENGINE_ACTOR,
-  FailedAttempt,
   PipelineSnapshot,
+} from '@promotions/backstage-plugin-promotions-common/internal';
+import { appendTimeline } from '../planner/pass/state/appended';
+import {
+  FailedAttempt,
   planRetry,
   RetryPlan,
-  withPromotionUpdates,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '../planner/pass/retry/planRetry';
+import { withPromotionUpdates } from '../planner/pass/state/work';
 import type { PipelineAccess } from './changePipeline';
 import { endedEntry } from './commands/promotions/endedEntry';
 import { readFacts, withPinnedInputs } from './work/facts';

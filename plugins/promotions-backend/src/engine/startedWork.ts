@@ -2,10 +2,9 @@ import {
   currentFacts,
   holdsExactly,
   PipelineSnapshot,
-  plannedWork,
-  replacedFreight,
   replacedIn,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
+import { plannedWork, replacedFreight } from '../planner/pass/promotions';
 import { PipelineChanges, WorkRef } from '../database/Store';
 import { withoutStatus } from './lookup';
 import { inputsOwner } from './work/facts';

@@ -2,7 +2,7 @@ import {
   Artifact,
   Freight,
 } from '@promotions/backstage-plugin-promotions-common';
-import { freightId } from '@promotions/backstage-plugin-promotions-common/engine';
+import { freightId } from '../planner/versions/freightId';
 import { TrackedArtifact } from '../database/Store';
 
 /** Returns the withdrawal of freight that has these artifacts, if there is one. */

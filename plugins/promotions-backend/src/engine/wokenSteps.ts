@@ -1,7 +1,7 @@
 import {
   APPROVAL_STEP,
   STEPS_THAT_WAIT_FOR_MERGE,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { isDeepStrictEqual } from 'node:util';
 import { PipelineChanges } from '../database/Store';
 

@@ -1,10 +1,10 @@
-import { AttemptResult } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   HealthCheck,
   OutsideRevision,
   StepCondition,
   StepRevision,
 } from '@promotions/backstage-plugin-promotions-node';
+import { AttemptResult } from '../planner/steps/transitions';
 
 /** The result of an attempt, and what it reports about the stage. */
 export type ParsedStepResult = AttemptResult & {

@@ -1,4 +1,4 @@
-import { MAX_TIMER_MS } from '@promotions/backstage-plugin-promotions-node/engine';
+import { MAX_TIMER_MS } from '@promotions/backstage-plugin-promotions-node/internal';
 
 /** Maximum time by which a job is delayed to batch it with others. */
 const MAX_BATCH_WINDOW_MS = 1_024;

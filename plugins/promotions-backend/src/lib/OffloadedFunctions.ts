@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { parentPort, Worker, workerData } from 'node:worker_threads';
 import pLimit from 'p-limit';
-import { abortable } from '@promotions/backstage-plugin-promotions-node/engine';
+import { abortable } from '@promotions/backstage-plugin-promotions-node/internal';
 
 /** An idle worker is stopped after this time, to free its memory. */
 const IDLE_MS = 60_000;

@@ -5,7 +5,7 @@ import {
   formatList,
   pathsOf,
   thresholdsOf,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { OutboundResponse } from '@promotions/backstage-plugin-promotions-node';
 import { responseVariables, SECRET_NAME } from './httpResponse';
 

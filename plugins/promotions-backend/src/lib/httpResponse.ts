@@ -5,7 +5,7 @@ import {
   ExpressionScope,
   findMissingField,
   parseExactJson,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { OutboundResponse } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
 

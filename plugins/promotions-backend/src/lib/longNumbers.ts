@@ -2,7 +2,7 @@ import {
   isJsonNumber,
   isLongNumber,
   toLongNumber,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { isPlainObject } from './plainJson';
 
 /*

@@ -1,4 +1,4 @@
-import { evaluateExpression } from '@promotions/backstage-plugin-promotions-common/engine';
+import { evaluateExpression } from '@promotions/backstage-plugin-promotions-common/internal';
 import { createServer } from 'node:http';
 import { AddressInfo } from 'node:net';
 import { messageOf } from './messageOf';

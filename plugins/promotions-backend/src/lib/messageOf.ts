@@ -1,4 +1,4 @@
-import { ExpressionError } from '@promotions/backstage-plugin-promotions-common/engine';
+import { ExpressionError } from '@promotions/backstage-plugin-promotions-common/internal';
 
 const MAX_MESSAGE_LENGTH = 2_000;
 /** Maximum number of nested errors to inspect. */

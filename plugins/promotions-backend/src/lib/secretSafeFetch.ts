@@ -6,7 +6,7 @@ import {
 import {
   HostError,
   hostFailureOf,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 
 /**
  * Wraps `fetch` so that secrets are masked before anything can transform them:

@@ -1,7 +1,7 @@
 import {
   MAX_TIMER_MS,
   abortable,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 
 /**
  * Aborts the work's signal on timeout or when `stopped` is aborted, and rejects

@@ -1,4 +1,4 @@
-import { HttpRequest } from '@promotions/backstage-plugin-promotions-node/engine';
+import { HttpRequest } from '@promotions/backstage-plugin-promotions-node/internal';
 import http from 'node:http';
 import { Socket } from 'node:net';
 import { AddressRules } from './addresses';

@@ -1,5 +1,5 @@
 import pLimit, { LimitFunction } from 'p-limit';
-import { abortable } from '@promotions/backstage-plugin-promotions-node/engine';
+import { abortable } from '@promotions/backstage-plugin-promotions-node/internal';
 
 /** Limits the number of concurrent calls per host. */
 export class HostLimits {

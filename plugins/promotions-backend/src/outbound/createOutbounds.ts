@@ -4,7 +4,7 @@ import {
   Environment,
   Stage,
 } from '@promotions/backstage-plugin-promotions-common';
-import { PipelineSnapshot } from '@promotions/backstage-plugin-promotions-common/engine';
+import { PipelineSnapshot } from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   Outbound,
   OutboundRequest,
@@ -14,7 +14,7 @@ import {
   ForgePauses,
   proxyFor,
   ResolvedRepository,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { GrantOptions } from './grants';
 import {
   EnvironmentReach,

@@ -9,7 +9,7 @@ import {
   HttpRequest,
   proxyFor,
   sendRequest,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { isIP } from 'node:net';
 import { AddressRules } from './addresses';
 import { Connections } from './Connections';

@@ -2,7 +2,7 @@ import { ScmIntegrationRegistry } from '@backstage/integration';
 import {
   azureRepository,
   bitbucketServerBaseUrl,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 
 /**
  * The API base URL of the repository's forge, from the integration's

@@ -1,5 +1,5 @@
 import { ClusterPart } from '@promotions/backstage-plugin-promotions-common';
-import { EntityFilter } from '@promotions/backstage-plugin-promotions-common/engine';
+import { EntityFilter } from '@promotions/backstage-plugin-promotions-common/internal';
 
 /** A granted repository, or all repositories below a path. */
 interface GrantedRepositoryConfig {

@@ -11,7 +11,7 @@ import {
   GrantedRepository,
   TerminalError,
 } from '@promotions/backstage-plugin-promotions-node';
-import { withForgeStatus } from '@promotions/backstage-plugin-promotions-node/engine';
+import { withForgeStatus } from '@promotions/backstage-plugin-promotions-node/internal';
 import { codeCommitCredentials } from './codeCommitCredentials';
 import { isBelow } from './forgeApi';
 

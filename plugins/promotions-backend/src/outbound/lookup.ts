@@ -1,6 +1,6 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
 import { TerminalError } from '@promotions/backstage-plugin-promotions-node';
-import { HostError } from '@promotions/backstage-plugin-promotions-node/engine';
+import { HostError } from '@promotions/backstage-plugin-promotions-node/internal';
 import dns, { LookupAddress } from 'node:dns';
 import { isIP, LookupFunction } from 'node:net';
 import { addressProblem, AddressRules } from './addresses';

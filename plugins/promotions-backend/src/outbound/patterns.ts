@@ -1,8 +1,8 @@
 import {
   canonicalUrl,
   repositoryKey,
-} from '@promotions/backstage-plugin-promotions-common/engine';
-import { azureRepository } from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
+import { azureRepository } from '@promotions/backstage-plugin-promotions-node/internal';
 import { hostnameOf } from './urls';
 
 /**

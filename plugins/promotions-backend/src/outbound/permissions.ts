@@ -4,7 +4,7 @@ import {
 } from '@backstage/catalog-model';
 import { ScmIntegrationRegistry } from '@backstage/integration';
 import { ClusterPlace } from '@promotions/backstage-plugin-promotions-common';
-import { formatList } from '@promotions/backstage-plugin-promotions-common/engine';
+import { formatList } from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   GrantedRepository,
   isTerminal,

@@ -1,5 +1,5 @@
 import { isTerminal } from '@promotions/backstage-plugin-promotions-node';
-import { networkFetch } from '@promotions/backstage-plugin-promotions-node/engine';
+import { networkFetch } from '@promotions/backstage-plugin-promotions-node/internal';
 import {
   CompanyNetwork,
   freePorts,

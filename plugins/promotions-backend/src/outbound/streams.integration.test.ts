@@ -1,5 +1,5 @@
 import { createMockDirectory } from '@backstage/backend-test-utils';
-import { sendRequest } from '@promotions/backstage-plugin-promotions-node/engine';
+import { sendRequest } from '@promotions/backstage-plugin-promotions-node/internal';
 import { TestCa } from '@promotions/testkit/net';
 import { createHash, hash, randomBytes } from 'node:crypto';
 import { once } from 'node:events';

@@ -1,4 +1,4 @@
-import { canonicalUrl } from '@promotions/backstage-plugin-promotions-common/engine';
+import { canonicalUrl } from '@promotions/backstage-plugin-promotions-common/internal';
 import { TerminalError } from '@promotions/backstage-plugin-promotions-node';
 import { isIP } from 'node:net';
 import { addressProblem, AddressRules } from './addresses';

@@ -4,9 +4,9 @@ import { tmpdir } from 'node:os';
 const loadCopy = () =>
   loadSeparateCopy(() => ({
     ...require('@promotions/backstage-plugin-promotions-common'),
-    ...require('@promotions/backstage-plugin-promotions-common/engine'),
+    ...require('@promotions/backstage-plugin-promotions-common/internal'),
     ...require('@promotions/backstage-plugin-promotions-node'),
-    ...require('@promotions/backstage-plugin-promotions-node/engine'),
+    ...require('@promotions/backstage-plugin-promotions-node/internal'),
   }));
 
 const [own, other] = [loadCopy(), loadCopy()];

@@ -6,8 +6,4 @@ export * from './operations';
 export * from './permissions';
 export * from './PromotionsApi';
 export type * from './schemas';
-export { freezeSelectionInputSchema } from './schemas/administration';
-export { FAR_BEHIND_VERSIONS } from './schemas/matrix';
-export { apiLimits } from './schemas/text';
 export * from './signals';
-export { VERSION_HEADER } from './operations/service';

@@ -2,7 +2,7 @@ import { normalizeRef } from '../lib/normalizeRef';
 import { didYouMean, formatValue } from '../lib/suggest';
 
 /** The approver keyword that refers to the entity's owner. */
-export const OWNER = 'owner';
+const OWNER = 'owner';
 
 /**
  * Matches `kind:namespace/name` loosely, since catalogs define their own name

@@ -1,7 +1,7 @@
 import { parse } from 'yaml';
+import { document, registry, stages } from '@promotions/testkit/snapshots';
 import { PipelineTemplate } from './templates';
 import { Budget, MAX_WORK, runToEnd } from '../lib/budget';
-import { document, registry, stages } from './__testUtils__/documents';
 import { parsePipelineDocument, readFile } from './parse';
 import { readYaml } from './yaml/read';
 

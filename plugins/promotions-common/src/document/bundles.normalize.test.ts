@@ -1,4 +1,4 @@
-import { document, registry } from './__testUtils__/documents';
+import { document, registry } from '@promotions/testkit/snapshots';
 import { expandSteps } from './normalizeSteps';
 import { parsePipelineDocument } from './parse';
 

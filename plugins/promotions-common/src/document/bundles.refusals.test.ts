@@ -1,5 +1,4 @@
-import { document } from './__testUtils__/documents';
-import { errorsOf } from './__testUtils__/errorsOf';
+import { document, errorsOf } from '@promotions/testkit/snapshots';
 
 /** The bundle is used on line 8 and defined from line 9. */
 const using = (use: string, bundle: string, promotion = '') =>

@@ -1,8 +1,6 @@
+import { someFreight, stages, errorsOf } from '@promotions/testkit/snapshots';
 import { freightContext } from '../expression';
 import { FREIGHT_FIELDS } from '../expression/sourceVariables';
-import { someFreight } from '../__testUtils__/builders';
-import { stages } from './__testUtils__/documents';
-import { errorsOf } from './__testUtils__/errorsOf';
 
 const reach = {
   repository: () => undefined,

@@ -1,5 +1,4 @@
-import { document } from './__testUtils__/documents';
-import { errorsOf } from './__testUtils__/errorsOf';
+import { document, errorsOf } from '@promotions/testkit/snapshots';
 
 const GIT =
   "subscriptions: [{ git: { url: 'https://git.example.com/a.git' } }]";

@@ -1,9 +1,9 @@
 import Ajv2020 from 'ajv/dist/2020';
 import { stringify } from 'yaml';
 import { z } from 'zod';
+import { strategyRegistry } from '@promotions/testkit/snapshots';
 import { runToEnd } from '../lib/budget';
 import { ClusterPlace } from '../model';
-import { strategyRegistry } from './__testUtils__/documents';
 import { pipelineJsonSchema } from './jsonSchema';
 import { parsePipelineDocument } from './parse';
 import {

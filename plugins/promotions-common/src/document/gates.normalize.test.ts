@@ -1,4 +1,4 @@
-import { registry, stages } from './__testUtils__/documents';
+import { registry, stages } from '@promotions/testkit/snapshots';
 import { parsePipelineDocument } from './parse';
 
 function gatesOf(...lines: string[]) {

@@ -1,5 +1,4 @@
-import { stages } from './__testUtils__/documents';
-import { errorsOf } from './__testUtils__/errorsOf';
+import { stages, errorsOf } from '@promotions/testkit/snapshots';
 
 /** Builds a document with gates in `prod`, starting on line 9. */
 const gates = (...lines: string[]) =>

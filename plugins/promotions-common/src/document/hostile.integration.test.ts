@@ -1,4 +1,4 @@
-import { document, registry, stages } from './__testUtils__/documents';
+import { document, registry, stages } from '@promotions/testkit/snapshots';
 import { parsePipelineDocument } from './parse';
 
 function errorsOf(text: string) {

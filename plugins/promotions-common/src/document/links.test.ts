@@ -1,5 +1,4 @@
-import { stages } from './__testUtils__/documents';
-import { errorsOf } from './__testUtils__/errorsOf';
+import { stages, errorsOf } from '@promotions/testkit/snapshots';
 
 const links = (url: string, title = 'Logs') =>
   `links: [${JSON.stringify({ title, url })}]`;

@@ -1,6 +1,10 @@
 import { z } from 'zod';
-import { document, registry, stages } from './__testUtils__/documents';
-import { errorsOf } from './__testUtils__/errorsOf';
+import {
+  document,
+  registry,
+  stages,
+  errorsOf,
+} from '@promotions/testkit/snapshots';
 import { parsePipelineDocument } from './parse';
 
 describe('rejects an availability strategy that cannot be met:', () => {

@@ -1,4 +1,4 @@
-import { registry } from './__testUtils__/documents';
+import { registry } from '@promotions/testkit/snapshots';
 import { parseGates, parseTimeWindows } from './parseGates';
 
 const healthyInStaging = { stage: 'staging', type: 'Healthy', equals: 'True' };

@@ -1,5 +1,4 @@
-import { document, stages } from './__testUtils__/documents';
-import { errorsOf } from './__testUtils__/errorsOf';
+import { document, stages, errorsOf } from '@promotions/testkit/snapshots';
 
 const reach = {
   repository: () => undefined,

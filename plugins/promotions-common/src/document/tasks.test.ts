@@ -1,6 +1,10 @@
-import { MINUTE } from '../__testUtils__/builders';
-import { document, registry, stages } from './__testUtils__/documents';
-import { errorsOf } from './__testUtils__/errorsOf';
+import {
+  MINUTE,
+  document,
+  registry,
+  stages,
+  errorsOf,
+} from '@promotions/testkit/snapshots';
 import { pipelineJsonSchema } from './jsonSchema';
 import { parsePipelineDocument } from './parse';
 

@@ -5,7 +5,6 @@ export * from './ExpressionError';
 export * from './forgeText';
 export * from './freightContext';
 export * from './gateContext';
-export { isWebAddress } from './linkUrl';
 export * from './scopes';
 export * from './sourceVariables';
 export * from './stepSecrets';

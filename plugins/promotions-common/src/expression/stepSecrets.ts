@@ -55,7 +55,7 @@ export function secretFieldRefusal(
  *
  * @param secretParams - The secrets in the `parameters` that it can use.
  */
-export function secretsWithin(
+function secretsWithin(
   value: unknown,
   secretParams: SecretParameters,
 ): Set<string> {

@@ -1,4 +1,4 @@
-import { aCondition } from '../__testUtils__/builders';
+import { aCondition } from '@promotions/testkit/snapshots';
 import { conditionsNamed, variablesOf } from './uses';
 
 const reads = (expression: string, stage: string, type: string) =>

@@ -4,7 +4,7 @@ import { compareInstants } from '../lib/time/instant';
 import { ENGINE_ACTOR, isLiveRequest } from '../model';
 import { FINDINGS, isInGroup } from '../model/findingKinds';
 import { outsideChangeIn } from '../rules/desired';
-import { isRollbackPromotion } from '../rules/rollbackMarks';
+import { isRollbackPromotion } from '../versions/rollbackPromotion';
 import { ADVISERS } from './advisers';
 import { findDoubt } from './assessment/assess';
 import { describeDoubt } from './assessment/describe';

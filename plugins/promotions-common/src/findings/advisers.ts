@@ -12,7 +12,7 @@ import { isMergeAwaitingUpstream } from '../rules/decision';
 import { driftedTargets, outsideChangeIn } from '../rules/desired';
 import { isArtifactWait } from '../rules/availability';
 import { isSetupProblem } from '../rules/gates/setup';
-import { isRollbackPromotion } from '../rules/rollbackMarks';
+import { isRollbackPromotion } from '../versions/rollbackPromotion';
 import { hasFailingPods, readServing } from '../serving';
 import { findCanaryRetry, forCanary } from './canaryAdvice';
 import { Draft } from './Draft';

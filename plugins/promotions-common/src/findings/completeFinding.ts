@@ -8,7 +8,7 @@ import {
   withCause,
 } from '../lib/sentences';
 import { ACTIONS, fillIn, FINDINGS, KnownFinding } from '../model';
-import { promotionPhrase } from '../rules/rollbackMarks';
+import { promotionPhrase } from '../versions/rollbackPromotion';
 import { adviceFor } from './advice';
 import { findFailureOf } from './assessment/describe';
 import { describeLastChange } from './changes/listChanges';

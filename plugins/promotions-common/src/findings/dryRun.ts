@@ -3,7 +3,7 @@ import { entityName, formatList, sentence } from '../lib/sentences';
 import { ActionKind, Decision, FINDINGS, isCanaryAdvice } from '../model';
 import { memberDecisions, needsOverride } from '../rules/decision';
 import { isSetupProblem } from '../rules/gates/setup';
-import { isRollbackPromotion } from '../rules/rollbackMarks';
+import { isRollbackPromotion } from '../versions/rollbackPromotion';
 import { compareFreight, setNameIn } from '../versions';
 import { readServing } from '../serving';
 import { forRequirement } from './advisers';

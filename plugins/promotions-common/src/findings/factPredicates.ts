@@ -4,7 +4,7 @@ import { StageFacts } from './stageFacts';
 import { listOpenReleases, Release } from '../execution/releases';
 import { INVALID_RULE, MISSING_RULES } from '../rules/decision';
 import { driftedTargets } from '../rules/desired';
-import { isRollbackPromotion } from '../rules/rollbackMarks';
+import { isRollbackPromotion } from '../versions/rollbackPromotion';
 
 /** Whether a final stage runs the version of a finding, which prevents its retraction. */
 export function runsInFinalStage({ freight }: Draft, facts: StageFacts) {

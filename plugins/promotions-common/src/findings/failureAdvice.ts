@@ -1,7 +1,7 @@
 import { hasPassed } from '../execution/lifecycle';
 import { Failure, listFailures } from '../execution/releases';
 import { ActionKind } from '../model';
-import { isRollbackPromotion } from '../rules/rollbackMarks';
+import { isRollbackPromotion } from '../versions/rollbackPromotion';
 import { hasFailingPods } from '../serving';
 import { assessRollback, findDoubt } from './assessment/assess';
 import { findFailureOf } from './assessment/describe';

@@ -1,5 +1,5 @@
 import { CurrentFreight, Freight, Promotion } from '../model';
-import { rolledBackBy } from '../rules/rollbackMarks';
+import { rolledBackBy } from '../versions/rollbackPromotion';
 import { setNameIn, versionsIn } from '../versions';
 
 interface NamedInStage {

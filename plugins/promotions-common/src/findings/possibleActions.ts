@@ -4,7 +4,7 @@ import { instantName } from '../lib/sentences';
 import { ActionKind, isLiveRequest } from '../model';
 import { memberDecisions, needsOverride } from '../rules/decision';
 import { driftedTargets, outsideChangeIn } from '../rules/desired';
-import { isRollbackPromotion } from '../rules/rollbackMarks';
+import { isRollbackPromotion } from '../versions/rollbackPromotion';
 import { compareFreight } from '../versions';
 import { isUnsynced, readServing } from '../serving';
 import { aboutPromotion, currentIds, Draft } from './Draft';

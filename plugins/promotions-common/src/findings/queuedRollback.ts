@@ -1,6 +1,9 @@
 import { findSuperseded } from '../execution/steps/superseding';
 import { isLiveRequest, Promotion } from '../model';
-import { isRollbackPromotion, rolledBackBy } from '../rules/rollbackMarks';
+import {
+  isRollbackPromotion,
+  rolledBackBy,
+} from '../versions/rollbackPromotion';
 import { setNameIn } from '../versions';
 import { aboutPromotion, Draft } from './Draft';
 import { Advice } from './possibleActions';

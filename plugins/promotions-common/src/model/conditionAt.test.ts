@@ -1,4 +1,4 @@
-import { aCondition, minutesAgo, NOW } from '../__testUtils__/builders';
+import { aCondition, minutesAgo, NOW } from '@promotions/testkit/snapshots';
 import { conditionAt, expiryOf } from './conditionAt';
 
 const now = NOW.getTime();

@@ -1,4 +1,4 @@
-import { Condition } from './index';
+import { Condition } from '.';
 import { withHealthHistory } from './targetHealth';
 import { describeLastResult, instantName } from '../lib/sentences';
 import { toMillis } from '../lib/time/instant';

@@ -12,7 +12,7 @@ import {
   VerifiedInGate,
   WaitGate,
   WindowGate,
-} from './index';
+} from '.';
 import { schemaOf } from './schemaOf';
 
 const commonFields = {

@@ -8,19 +8,9 @@ export * from './desiredState';
 export * from './environment';
 export * from './event';
 export * from './incomingDeployment';
-export type { Fields, Schema } from './fields';
 export * from './finding';
 export * from './findingActions';
 export * from './findingKinds';
-export {
-  type CauseKind,
-  type ExplanationStatus,
-  type NotificationKind,
-  type ProblemEnd,
-  type RootCauseKind,
-  type StageTone,
-  TONES,
-} from './findingTraits';
 export * from './landing';
 export * from './freight';
 export * from './gates';

@@ -4,7 +4,7 @@ import {
   aStage,
   aRequest,
   someFreight,
-} from '../__testUtils__/builders';
+} from '@promotions/testkit/snapshots';
 import { CurrentFreight, TargetState } from '../model';
 import { findExcludedTags } from './excludedTags';
 

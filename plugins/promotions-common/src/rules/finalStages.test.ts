@@ -1,4 +1,4 @@
-import { aRequest, aStage } from '../__testUtils__/builders';
+import { aRequest, aStage } from '@promotions/testkit/snapshots';
 import { Stage } from '../model';
 import { finalStages } from './finalStages';
 

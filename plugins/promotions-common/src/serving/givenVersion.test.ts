@@ -1,4 +1,4 @@
-import { aSnapshot, aStage, someFreight } from '../__testUtils__/builders';
+import { aSnapshot, aStage, someFreight } from '@promotions/testkit/snapshots';
 import { withReport } from '../execution/lifecycle/targetReports';
 import { DesiredState, TargetState } from '../model';
 import { readServing } from './readServing';

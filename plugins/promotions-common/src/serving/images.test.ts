@@ -1,4 +1,4 @@
-import { someFreight } from '../__testUtils__/builders';
+import { someFreight } from '@promotions/testkit/snapshots';
 import { identifyImages } from './images';
 
 const freight = ['1.0.0', '1.1.0'].map(tag =>

@@ -6,7 +6,7 @@ import {
   minutesAgo,
   someFreight,
   aSnapshot,
-} from '../__testUtils__/builders';
+} from '@promotions/testkit/snapshots';
 import {
   DesiredState,
   HeldVersions,

@@ -1,4 +1,4 @@
-import { minutesAgo, someFreight } from '../__testUtils__/builders';
+import { minutesAgo, someFreight } from '@promotions/testkit/snapshots';
 import { FreightWithStatus } from '../model';
 import { freightColor, nextFreightColor } from './color';
 

@@ -1,5 +1,5 @@
 /** The options that apply if a promotion is a rollback. */
-export interface RollbackTerms {
+interface RollbackTerms {
   /** Whether the versions that it replaces are marked as rolled back. */
   marksReplaced: boolean;
   /** Whether it proceeds although the version was removed at its source. */

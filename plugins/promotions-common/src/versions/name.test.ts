@@ -1,4 +1,4 @@
-import { someFreight } from '../__testUtils__/builders';
+import { someFreight } from '@promotions/testkit/snapshots';
 import { freightVersion, freightVersions, versionsIn } from './name';
 import { originName } from './origin';
 

@@ -1,4 +1,4 @@
-import { someFreight } from '../__testUtils__/builders';
+import { someFreight } from '@promotions/testkit/snapshots';
 import { Artifact } from '../model';
 import { shipsAllOf } from './sameRelease';
 

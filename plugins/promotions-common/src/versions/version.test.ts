@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { compare } from 'semver';
-import { isInVersionRange, readVersion, readVersionRange } from './index';
+import { isInVersionRange, readVersion, readVersionRange } from '.';
 
 const key = (text: string) => readVersion(text)!.key;
 

@@ -1,5 +1,5 @@
 import * as fc from 'fast-check';
-import { propertyRuns } from '../__testUtils__/propertyRuns';
+import { propertyRuns } from '@promotions/testkit/snapshots';
 import { Budget, runToEnd } from '../lib/budget';
 import { DAY } from './clock';
 import { compileWindow } from './compile';

@@ -1,4 +1,4 @@
-import { HOUR, MINUTE } from '../__testUtils__/builders';
+import { HOUR, MINUTE } from '@promotions/testkit/snapshots';
 import { TimeWindow } from '../model';
 import {
   isValidSchedule,

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { IANAZone } from 'luxon';
-import { propertyRuns } from '../__testUtils__/propertyRuns';
+import { propertyRuns } from '@promotions/testkit/snapshots';
 import { evaluateWindows } from './evaluateWindows';
 
 const MINUTE = 60_000;

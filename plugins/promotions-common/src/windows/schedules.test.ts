@@ -1,5 +1,5 @@
 import { CronExpressionParser } from 'cron-parser';
-import { HOUR, MINUTE } from '../__testUtils__/builders';
+import { HOUR, MINUTE } from '@promotions/testkit/snapshots';
 import { evaluateWindows } from './evaluateWindows';
 
 const DAY = 24 * HOUR;

@@ -2,7 +2,7 @@ import { DeploymentEvent } from '@promotions/backstage-plugin-promotions-common'
 import {
   commitOf,
   splitImage,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { SeenDeployment } from '../sources';
 import { ArgoCdFacts } from './argocdFacts';
 import { ArgoCdState, argoCdState } from './argocdState';

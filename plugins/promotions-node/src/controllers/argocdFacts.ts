@@ -1,4 +1,4 @@
-import { commitOf } from '@promotions/backstage-plugin-promotions-common/engine';
+import { commitOf } from '@promotions/backstage-plugin-promotions-common/internal';
 import { z } from 'zod';
 
 /**

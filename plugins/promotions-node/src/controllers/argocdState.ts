@@ -2,7 +2,7 @@ import {
   ROLLOUT_PAUSED,
   sentence,
   SYNC_WINDOW_CLOSED,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { isDeepStrictEqual } from 'node:util';
 import { Diagnosis } from '../diagnosis';
 import { DeployedSource, SeenDeployment } from '../sources';

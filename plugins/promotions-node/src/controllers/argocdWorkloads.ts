@@ -1,4 +1,4 @@
-import { splitImage } from '@promotions/backstage-plugin-promotions-common/engine';
+import { splitImage } from '@promotions/backstage-plugin-promotions-common/internal';
 import { SeenDeployment } from '../sources';
 import { ArgoCdFacts } from './argocdFacts';
 

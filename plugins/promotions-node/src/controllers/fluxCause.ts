@@ -1,4 +1,4 @@
-import { formatList } from '@promotions/backstage-plugin-promotions-common/engine';
+import { formatList } from '@promotions/backstage-plugin-promotions-common/internal';
 import { FluxMeaning, fluxMeaning } from './fluxReasons';
 import { isUnreachable } from './outage';
 

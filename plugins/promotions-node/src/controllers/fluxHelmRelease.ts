@@ -1,4 +1,4 @@
-import { AppliedChange } from '@promotions/backstage-plugin-promotions-common/engine';
+import { AppliedChange } from '@promotions/backstage-plugin-promotions-common/internal';
 import { FluxCause, isUnready } from './fluxCause';
 import { isUnreachable } from './outage';
 import { FluxReading, present, FluxHistoryEntry, Status } from './fluxStatus';

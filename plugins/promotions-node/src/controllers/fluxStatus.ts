@@ -1,7 +1,7 @@
 import {
   AppliedChange,
   commitOf,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { z } from 'zod';
 import type { SeenDeployment } from '../sources';
 import { findVersionTag, FluxCause } from './fluxCause';

@@ -1,4 +1,4 @@
-import { recognizeAcrossCopies } from '@promotions/backstage-plugin-promotions-common/engine';
+import { recognizeAcrossCopies } from '@promotions/backstage-plugin-promotions-common/internal';
 
 /** A failure that affects every request to a host, whichever object it names. */
 export type HostFailure =

@@ -1,4 +1,4 @@
-import { describeMissingTls } from '@promotions/backstage-plugin-promotions-common/engine';
+import { describeMissingTls } from '@promotions/backstage-plugin-promotions-common/internal';
 import http, { IncomingMessage } from 'node:http';
 import https from 'node:https';
 import { LookupFunction } from 'node:net';

@@ -1,7 +1,7 @@
 import {
   registryUrl,
   splitRepository,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 
 /** The location of a repository in an OCI registry. */
 export interface Address {

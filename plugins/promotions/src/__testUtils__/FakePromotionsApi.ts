@@ -16,7 +16,7 @@ import {
   ReportConditionRequest,
   TimelineEntry,
 } from '@promotions/backstage-plugin-promotions-common';
-import { needsOverride } from '@promotions/backstage-plugin-promotions-common/engine';
+import { needsOverride } from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   makeCondition,
   makeDetails,

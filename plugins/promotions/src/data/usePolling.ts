@@ -1,5 +1,5 @@
 import { toError } from '@backstage/errors';
-import { backoffDelay } from '@promotions/backstage-plugin-promotions-common/engine';
+import { backoffDelay } from '@promotions/backstage-plugin-promotions-common/pages';
 import { useCallback, useEffect, useRef, useState } from 'react';
 import { errorKind } from './errorKind';
 import { watchInactivity } from './inactivity';

@@ -2,7 +2,7 @@ import { screen } from '@testing-library/react';
 import {
   deliveryFigures,
   emptyTally,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-backend/planner';
 import { renderOnEntity } from '../__testUtils__/render';
 import { Chart } from './Chart';
 

@@ -1,5 +1,5 @@
 import { DeliveryFigures } from '@promotions/backstage-plugin-promotions-common';
-import { CsvRows } from '@promotions/backstage-plugin-promotions-common/engine';
+import { CsvRows } from '@promotions/backstage-plugin-promotions-common/pages';
 import { Range } from './deliveryRange';
 
 export type ComparisonRow = DeliveryFigures & Range & { key?: string };

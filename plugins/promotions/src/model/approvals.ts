@@ -14,7 +14,7 @@ import {
   isSelfApproval,
   isStepApprovalId,
   memberDecisions,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/pages';
 
 /** The signed-in user and all of their groups. */
 export interface CurrentUser {

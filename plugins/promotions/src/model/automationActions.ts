@@ -5,7 +5,7 @@ import {
 import {
   mainOrigins,
   permissionToLift,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/pages';
 
 export function mayLift({ permissions }: BoardStage, hold: Hold): boolean {
   return permissions.hold || permissions[permissionToLift(hold)];

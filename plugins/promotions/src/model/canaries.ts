@@ -3,7 +3,7 @@ import {
   findingsOf,
   hasCanaryDetails,
   isCanaryAdvice,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/pages';
 
 /** Returns the Rollouts whose traffic is known, those with an action first. */
 export function listShownCanaries({ canaries = [] }: BoardStage) {

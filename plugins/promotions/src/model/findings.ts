@@ -10,7 +10,7 @@ import {
   findingsOf,
   KnownAction,
   needsAttention,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/pages';
 
 /** The button of each action that has one. */
 const BUTTONS = {

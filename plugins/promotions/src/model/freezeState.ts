@@ -1,5 +1,5 @@
 import { Freeze } from '@promotions/backstage-plugin-promotions-common';
-import { evaluateWindows } from '@promotions/backstage-plugin-promotions-common/engine';
+import { evaluateWindows } from '@promotions/backstage-plugin-promotions-common/pages';
 
 /** Whether a freeze is active, and when that changes. */
 export type FreezeState =

@@ -10,7 +10,7 @@ import {
   jointDecision,
   memberDecisions,
   warningsToForce,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/pages';
 
 /**
  * Returns the IDs of the other members, if the decision is for a set that

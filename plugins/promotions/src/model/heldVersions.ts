@@ -1,4 +1,4 @@
-import { HeldVersions } from '@promotions/backstage-plugin-promotions-common/engine';
+import { HeldVersions } from '@promotions/backstage-plugin-promotions-common';
 
 /** Whether `all` has every version of `part`, and its unmatched value. */
 export function includesHeld(

@@ -7,7 +7,7 @@ import {
   canOverride,
   isOpen,
   needsOverride,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/pages';
 import { jointRequirements } from './freightSets';
 
 /**

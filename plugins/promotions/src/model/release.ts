@@ -11,7 +11,7 @@ import {
   isReleaseInProgress as isInProgress,
   releaseOutcome,
   supersededBy,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/pages';
 import { isOlder } from './artifactChanges';
 import { rolledBackBy } from './rollback';
 import { Tone } from './tones';

@@ -1,4 +1,4 @@
-import { isRollback } from '@promotions/backstage-plugin-promotions-common/engine';
+import { isRollback } from '@promotions/backstage-plugin-promotions-common/internal';
 
 describe('rollback conditions', () => {
   it('match per-origin condition types', () => {

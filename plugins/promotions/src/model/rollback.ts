@@ -15,7 +15,7 @@ import {
   PromotionClass,
   promotedVersion,
   toGoal,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/pages';
 import { isOlder } from './artifactChanges';
 import { isDecisionFor } from './freightSets';
 import { takesPromotions } from './stageRole';
@@ -23,7 +23,7 @@ import { takesPromotions } from './stageRole';
 export {
   isRollbackPromotion,
   rolledBackBy,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/pages';
 
 /** Returns the pending request that Roll back would repeat. */
 export function requestedRollback({ queue, rollback }: BoardStage) {

@@ -5,7 +5,7 @@ import {
 import {
   findingsOf,
   isInGroup,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/pages';
 import { Tone } from './tones';
 
 export type Serving = NonNullable<BoardStage['serving']>;

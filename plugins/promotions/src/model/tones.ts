@@ -16,7 +16,7 @@ import {
   isRollback,
   StageTone,
   targetHealth,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/pages';
 import { FreezeState } from './freezeState';
 
 /**

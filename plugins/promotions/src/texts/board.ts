@@ -1,7 +1,7 @@
 import {
   FindingKind,
   FINDINGS,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/pages';
 
 function columnOf<Column extends 'label' | 'sentence'>(column: Column) {
   return Object.fromEntries(

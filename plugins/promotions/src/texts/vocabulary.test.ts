@@ -1,4 +1,4 @@
-import { ACTIONS } from '@promotions/backstage-plugin-promotions-common/engine';
+import { ACTIONS } from '@promotions/backstage-plugin-promotions-common/internal';
 import { promotionsTranslationRef } from '../translation';
 
 /** Names of keys in the API, for which pages have another word. */

@@ -3,7 +3,7 @@ import { Button } from '@backstage/ui';
 import {
   CsvRows,
   toCsv,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/pages';
 import { useAction } from '../data/useAction';
 import { useTexts } from '../texts/useTexts';
 import { saveFile } from './saveFile';

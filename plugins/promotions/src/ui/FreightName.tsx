@@ -5,7 +5,7 @@ import {
 import {
   freightVersions,
   mentionedFreight,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/pages';
 import { useTexts } from '../texts/useTexts';
 import { freightSubject } from '../model/freightSubject';
 import styles from './common.module.css';

@@ -1,5 +1,5 @@
 import { screen } from '@testing-library/react';
-import { instantName } from '@promotions/backstage-plugin-promotions-common/engine';
+import { instantName } from '@promotions/backstage-plugin-promotions-common/internal';
 import { renderOnEntity } from '../__testUtils__/render';
 import { shortTime } from '../model/time';
 import { Sentence } from './Sentence';

@@ -2,7 +2,7 @@ import { Fragment } from 'react';
 import {
   messageParts,
   replaceNames,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/pages';
 import { useKnownUsers } from '../data/knownUsers';
 import { useDisplayName } from '../data/useDisplayName';
 import { ClockTime } from './ClockTime';

@@ -1,5 +1,5 @@
 import { Freight } from '@promotions/backstage-plugin-promotions-common';
-import { freightColor } from '@promotions/backstage-plugin-promotions-common/engine';
+import { freightColor } from '@promotions/backstage-plugin-promotions-common/pages';
 import styles from './VersionSwatch.module.css';
 
 /**

@@ -7,7 +7,7 @@ import {
   FINDINGS,
   promotionNoun,
   withCause,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/pages';
 import { useDisplayName } from '../data/useDisplayName';
 import { useTexts } from '../texts/useTexts';
 import { useWithUserNames } from './Sentence';

@@ -11,7 +11,7 @@ import {
   DEFAULT_PIPELINE_FILE,
   PIPELINE_REF_ANNOTATION,
 } from '@promotions/backstage-plugin-promotions-common';
-import { MAX_STAGES } from '@promotions/backstage-plugin-promotions-common/engine';
+import { MAX_STAGES } from '@promotions/backstage-plugin-promotions-common/internal';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { ComponentRepository } from '../pipeline/ComponentRepository';

@@ -4,7 +4,7 @@ import {
   StageDocument,
   StepKind,
 } from '@promotions/backstage-plugin-promotions-common';
-import { parsePipelineDocumentInSlices } from '@promotions/backstage-plugin-promotions-common/engine';
+import { parsePipelineDocumentInSlices } from '@promotions/backstage-plugin-promotions-common/internal';
 import { setImmediate } from 'node:timers/promises';
 import { Document, Scalar, visit } from 'yaml';
 import { z } from 'zod';

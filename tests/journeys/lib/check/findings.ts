@@ -1,5 +1,5 @@
 import { until } from '@promotions/testkit/engine';
-import { isProblem } from '@promotions/backstage-plugin-promotions-common/engine';
+import { isProblem } from '@promotions/backstage-plugin-promotions-common/internal';
 import { Comparison } from './Comparison';
 
 /** The kinds of notification that are a finding of a stage, unless they announce an edit. */

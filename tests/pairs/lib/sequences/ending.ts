@@ -2,7 +2,7 @@ import {
   ActionKind,
   isProblem,
   needsAttention,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { STAGE } from '../Backend';
 import { listCulprits } from '../git';
 import { World } from '../World';

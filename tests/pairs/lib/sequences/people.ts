@@ -4,7 +4,7 @@ import {
   needsAttention,
   wayBack,
   whyNameVersion,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { ADA } from '@promotions/testkit/engine';
 import { isCommitted, StageCause } from '../causes';
 import { listCulprits } from '../git';

@@ -1,4 +1,4 @@
-import { toEntityFilter } from '@promotions/backstage-plugin-promotions-common/engine';
+import { toEntityFilter } from '@promotions/backstage-plugin-promotions-common/internal';
 import { entityFilter, locationIn, ON_DISK } from './entities';
 
 function selects(repository: string, location: string) {

@@ -2,7 +2,7 @@ import {
   placesNamed,
   repositoryKey,
   resolvedPath,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { nonEmpty, unique } from '../lists';
 import { GeneratedPipeline, UNKNOWN_FILE, WHOLE_REPOSITORY } from '../Needs';
 import { parseStages } from '../parseStages';

@@ -1,4 +1,4 @@
-import { renderTemplate } from '@promotions/backstage-plugin-promotions-common/engine';
+import { renderTemplate } from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   clone,
   IMAGE,

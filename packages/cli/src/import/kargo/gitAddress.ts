@@ -1,4 +1,4 @@
-import { toHttpUrl as convert } from '@promotions/backstage-plugin-promotions-common/engine';
+import { toHttpUrl as convert } from '@promotions/backstage-plugin-promotions-common/internal';
 import { SourceNode } from '../SourceNode';
 
 /** Converts an SSH address to HTTPS, removes credentials, and reports either. */

@@ -1,5 +1,5 @@
 import { matchesGlob } from '@promotions/backstage-plugin-promotions-common';
-import { rankTags } from '@promotions/backstage-plugin-promotions-common/engine';
+import { rankTags } from '@promotions/backstage-plugin-promotions-common/internal';
 import { Resource } from '../Format';
 import { SourceNode } from '../SourceNode';
 import { ProjectContext } from './context';

@@ -1,4 +1,4 @@
-import { readVersionRange } from '@promotions/backstage-plugin-promotions-common/engine';
+import { readVersionRange } from '@promotions/backstage-plugin-promotions-common/internal';
 import { SourceNode } from '../SourceNode';
 import { toTagGlobs, toWholeMatch } from './patterns';
 

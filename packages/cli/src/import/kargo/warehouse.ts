@@ -2,7 +2,7 @@ import {
   defaultArtifactName,
   PipelineDocument,
 } from '@promotions/backstage-plugin-promotions-common';
-import { readAddress } from '@promotions/backstage-plugin-promotions-node/engine';
+import { readAddress } from '@promotions/backstage-plugin-promotions-node/internal';
 import { Resource } from '../Format';
 import { SourceNode } from '../SourceNode';
 import { ProjectContext, Subscription } from './context';

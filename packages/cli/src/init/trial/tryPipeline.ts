@@ -1,7 +1,7 @@
 import {
   freightContext,
   renderTemplate,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { builtInSteps } from '@promotions/backstage-plugin-promotions-backend/internal';
 import { Freight } from '@promotions/backstage-plugin-promotions-common';
 import { StepContext } from '@promotions/backstage-plugin-promotions-node';

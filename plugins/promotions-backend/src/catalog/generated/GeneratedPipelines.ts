@@ -10,12 +10,12 @@ import {
   PipelineSummary,
   TemplateAssignment,
 } from '@promotions/backstage-plugin-promotions-common';
-import { templateOf } from '@promotions/backstage-plugin-promotions-common/engine';
+import { templateOf } from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   GeneratedSpec,
   Generation,
   PipelineGenerator,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { GeneratedStore } from '../../database/generated/GeneratedStore';
 import { toStoredEntity } from '../../database/pipelines/storedEntity';
 import { inBatches } from '../../database/sql/rows';

@@ -6,11 +6,11 @@ import {
   findExcludedTags,
   GIT_STEP,
   registryUrl,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   DraftAccess,
   DraftSpec,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { Document, isMap, isSeq, Scalar, YAMLMap } from 'yaml';
 import { toDocument } from './renderDocument';
 import { sharePromotion } from './sharePromotion';

@@ -6,7 +6,7 @@ import {
   GENERATED_REF,
   parsePipelineDocumentInSlices,
   pipelineNamesOf,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { stringify } from 'yaml';
 import { PipelineDocumentUpdate } from '../../database/types';
 

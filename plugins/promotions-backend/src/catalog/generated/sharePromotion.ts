@@ -1,5 +1,5 @@
-import { isRecord } from '@promotions/backstage-plugin-promotions-common/engine';
-import { DraftSpec } from '@promotions/backstage-plugin-promotions-node/engine';
+import { isRecord } from '@promotions/backstage-plugin-promotions-common/internal';
+import { DraftSpec } from '@promotions/backstage-plugin-promotions-node/internal';
 import { isDeepStrictEqual } from 'node:util';
 
 const STAGE_NAME = '${{ stage.name }}';

@@ -12,7 +12,7 @@ import {
   chooseTemplate,
   RenderedTemplate,
   NAME_PATTERN,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { CatalogReader, entitiesOf } from '../entities';
 import { toStoredEntity } from '../../database/pipelines/storedEntity';
 import { Environments } from '../../outbound/environments/Environments';

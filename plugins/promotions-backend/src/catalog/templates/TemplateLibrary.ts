@@ -10,7 +10,7 @@ import {
 import {
   memoize,
   PipelineTemplate,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { isDeepStrictEqual } from 'node:util';
 import { TemplateStore } from '../../database/templates/TemplateStore';
 import { runInSlices } from '../../lib/timeSlices';

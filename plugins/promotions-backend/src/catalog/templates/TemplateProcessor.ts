@@ -11,7 +11,7 @@ import {
 import {
   FROM_TEMPLATE,
   templateOf,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { declaresPipelines } from '../entities';
 import { toStoredEntity } from '../../database/pipelines/storedEntity';
 

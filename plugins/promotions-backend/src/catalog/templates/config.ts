@@ -8,9 +8,9 @@ import {
 import {
   operations,
   runToEnd,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { z } from 'zod';
-import { ConfigError } from '@promotions/backstage-plugin-promotions-node/engine';
+import { ConfigError } from '@promotions/backstage-plugin-promotions-node/internal';
 import { check, formatError } from '../../engine/administration/schemas';
 import { validateTemplate, rolloutErrors } from './validation';
 

@@ -1,6 +1,6 @@
 import { HumanDuration } from '@backstage/types';
-import { assignmentsOf } from '@promotions/backstage-plugin-promotions-common/engine';
-import { PipelineGenerator } from '@promotions/backstage-plugin-promotions-node/engine';
+import { assignmentsOf } from '@promotions/backstage-plugin-promotions-common/internal';
+import { PipelineGenerator } from '@promotions/backstage-plugin-promotions-node/internal';
 import { GeneratedStore } from '../../database/generated/GeneratedStore';
 import { GeneratedPipelines } from '../generated/GeneratedPipelines';
 import { PipelineIdentities } from '../identity/PipelineIdentities';

@@ -8,7 +8,7 @@ import {
 import {
   documentDifferences,
   RenderedTemplate,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { declaresPipelines } from '../entities';
 import { Caller } from '../../permissions/Caller';
 import { TemplateUse } from '../../database/templates/TemplateUses';

@@ -3,7 +3,7 @@ import {
   DocumentRegistry,
   TemplateRollout,
 } from '@promotions/backstage-plugin-promotions-common';
-import { PipelineTemplate } from '@promotions/backstage-plugin-promotions-common/engine';
+import { PipelineTemplate } from '@promotions/backstage-plugin-promotions-common/internal';
 import { entities, errorsOf } from '../../engine/administration/schemas';
 
 /**

@@ -3,7 +3,7 @@ import {
   Policy,
   Promotion,
 } from '@promotions/backstage-plugin-promotions-common';
-import { Span } from '@promotions/backstage-plugin-promotions-common/engine';
+import { Span } from '@promotions/backstage-plugin-promotions-common/internal';
 import { Database } from '../database';
 import { readDeclared } from '../pipelines/declared';
 import { keyIn } from '../sql/dialect';

@@ -1,9 +1,7 @@
 import { ChangeLogEntry } from '@promotions/backstage-plugin-promotions-common';
-import {
-  describeExternalRelease,
-  freightVersions,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+import { freightVersions } from '@promotions/backstage-plugin-promotions-common/internal';
 import { Knex } from 'knex';
+import { describeExternalRelease } from '../../planner/pass/external/arrivals';
 import {
   externalReleaseId,
   listExternalReleases,

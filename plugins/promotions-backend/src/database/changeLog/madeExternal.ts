@@ -2,7 +2,7 @@ import { Pipeline } from '@promotions/backstage-plugin-promotions-common';
 import {
   ENGINE_ACTOR,
   NewTimelineEntry,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { Knex } from 'knex';
 import { fromJson } from '../sql/rows';
 import { PipelineRow } from '../tables/pipelines';

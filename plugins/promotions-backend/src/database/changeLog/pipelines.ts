@@ -6,7 +6,7 @@ import {
 import {
   fleetEnvironment,
   TypedTimelineEntry,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { Knex } from 'knex';
 import { createHash } from 'node:crypto';
 import { Environments } from '../../outbound/environments/Environments';

@@ -1,11 +1,11 @@
 import { ChangeLogEntry } from '@promotions/backstage-plugin-promotions-common';
 import {
-  DeploymentRecord,
   failedPhase,
   isRollbackPromotion,
   releaseOutcome,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { Knex } from 'knex';
+import { DeploymentRecord } from '../../planner/delivery/record';
 import { deployments } from '../delivery/table';
 import { readPromotionOutcomes } from '../promotions/releases';
 import { keyIn } from '../sql/dialect';

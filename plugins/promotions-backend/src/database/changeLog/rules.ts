@@ -6,7 +6,7 @@ import {
   TemplateRollout,
   TemplateVersion,
 } from '@promotions/backstage-plugin-promotions-common';
-import { documentDifferences } from '@promotions/backstage-plugin-promotions-common/engine';
+import { documentDifferences } from '@promotions/backstage-plugin-promotions-common/internal';
 import { Knex } from 'knex';
 import { parse } from 'yaml';
 import { newId } from '../sql/ids';

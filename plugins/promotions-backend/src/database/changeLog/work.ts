@@ -9,7 +9,7 @@ import {
   isUnfinished,
   stepChangeRequests,
   TimelineData,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { Knex } from 'knex';
 import { toFreight } from '../freight/freight';
 import { getPromotion } from '../promotions/promotions';

@@ -11,7 +11,7 @@ import {
   stepCommits,
   STEPS_THAT_WAIT_FOR_MERGE,
   writesOf,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 
 export type Clearance = Required<
   Pick<ChangeLogEntry, 'approvals' | 'overrides'>

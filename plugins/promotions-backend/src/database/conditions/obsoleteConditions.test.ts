@@ -3,7 +3,7 @@ import {
   ConditionWatch,
   Stage,
 } from '@promotions/backstage-plugin-promotions-common';
-import { controllerCheckType } from '@promotions/backstage-plugin-promotions-common/engine';
+import { controllerCheckType } from '@promotions/backstage-plugin-promotions-common/internal';
 import { describeEachDatabase } from '@promotions/testkit/databases';
 import {
   at,

@@ -2,7 +2,7 @@ import {
   ConditionWatch,
   Pipeline,
 } from '@promotions/backstage-plugin-promotions-common';
-import { earlyWatches } from '@promotions/backstage-plugin-promotions-common/engine';
+import { earlyWatches } from '@promotions/backstage-plugin-promotions-common/internal';
 
 export interface StageWatch {
   stage: string;

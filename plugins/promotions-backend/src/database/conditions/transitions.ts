@@ -2,7 +2,7 @@ import {
   ConditionTransition,
   Page,
 } from '@promotions/backstage-plugin-promotions-common';
-import { NewTransition } from '@promotions/backstage-plugin-promotions-common/engine';
+import { NewTransition } from '@promotions/backstage-plugin-promotions-common/internal';
 import { Knex } from 'knex';
 import { newId } from '../sql/ids';
 import { NEWEST_ID_FIRST, readPage } from '../sql/paging';

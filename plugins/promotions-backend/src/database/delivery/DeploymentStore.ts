@@ -1,10 +1,7 @@
 import { DeploymentQuery } from '@promotions/backstage-plugin-promotions-common';
-import {
-  DeliveryRange,
-  DeliveryTally,
-  DeploymentRecord,
-} from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
+import { DeliveryRange, DeliveryTally } from '../../planner/delivery/figures';
+import { DeploymentRecord } from '../../planner/delivery/record';
 import { isExternalReleaseId } from './externalReleases';
 import { Database } from '../database';
 import { isPostgres, keyIn, tableOfRows } from '../sql/dialect';

@@ -1,9 +1,11 @@
 import {
   finalStages,
-  listReleasedVersions,
   PipelineSnapshot,
+} from '@promotions/backstage-plugin-promotions-common/internal';
+import {
+  listReleasedVersions,
   ReleasedVersion,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '../../planner/delivery/releases';
 import { toMillis } from '../sql/rows';
 import { ChangedRelease } from '../types';
 import { listExternalReleases } from './externalReleases';

@@ -1,4 +1,4 @@
-import { NewTimelineEntry } from '@promotions/backstage-plugin-promotions-common/engine';
+import { NewTimelineEntry } from '@promotions/backstage-plugin-promotions-common/internal';
 import { hash } from 'node:crypto';
 import { PipelineChanges } from '../types';
 

@@ -1,18 +1,22 @@
 import {
-  DeploymentRecord,
   finalStages,
+  rolledBackBy,
+} from '@promotions/backstage-plugin-promotions-common/internal';
+import {
   Freight,
+  StageRun,
+} from '@promotions/backstage-plugin-promotions-common';
+import { Knex } from 'knex';
+import {
+  DeploymentRecord,
   isNewOutage,
   liveFreight,
   mayStillChange,
   progressOf,
-  rolledBackBy,
-  StageRun,
   withDeployment,
   withOutageStart,
   withProgress,
-} from '@promotions/backstage-plugin-promotions-common/engine';
-import { Knex } from 'knex';
+} from '../../planner/delivery/record';
 import { Database } from '../database';
 import { sortedBy } from '../sql/batchedReads';
 import { isPostgres } from '../sql/dialect';

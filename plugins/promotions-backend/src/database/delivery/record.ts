@@ -1,20 +1,24 @@
 import {
   compareFreight,
-  DeploymentRecord,
-  describeRollbackByHand,
-  findContinued,
   Freight,
+} from '@promotions/backstage-plugin-promotions-common';
+import {
+  describeRollbackByHand,
+  rolledBackBy,
+  PromotionPlan,
+} from '@promotions/backstage-plugin-promotions-common/internal';
+import { Knex } from 'knex';
+import {
+  DeploymentRecord,
+  findContinued,
   isNewOutage,
   liveFreight,
   markFailed,
   recordsOf,
-  rolledBackBy,
   withDeployment,
   withOutageStart,
   withProgress,
-  PromotionPlan,
-} from '@promotions/backstage-plugin-promotions-common/engine';
-import { Knex } from 'knex';
+} from '../../planner/delivery/record';
 import { externalReleaseId } from './externalReleases';
 import { keyIn } from '../sql/dialect';
 import { FreightRow, toFreight } from '../freight/freight';

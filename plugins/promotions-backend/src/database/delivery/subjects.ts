@@ -2,10 +2,10 @@ import {
   baseName,
   imagesIn,
   PipelineSnapshot,
-  PROBED_OBJECT,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { Knex } from 'knex';
 import { hash } from 'node:crypto';
+import { PROBED_OBJECT } from '../../planner/pass/reachedEnvironment';
 import { queueInsert } from '../sql/batchedInserts';
 import { inBatches } from '../sql/rows';
 

@@ -1,8 +1,8 @@
+import { Knex } from 'knex';
 import {
   DeploymentRecord,
   mayStillChange,
-} from '@promotions/backstage-plugin-promotions-common/engine';
-import { Knex } from 'knex';
+} from '../../planner/delivery/record';
 import { queueInsert } from '../sql/batchedInserts';
 import { inBatches } from '../sql/rows';
 import { flag, instant, number, text } from '../tables/column';

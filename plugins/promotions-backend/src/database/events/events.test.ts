@@ -1,4 +1,3 @@
-import { EVENTS_IN_SNAPSHOT } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   describeEachDatabase,
   describePostgres,
@@ -13,6 +12,7 @@ import {
   when,
   writeChanges,
 } from '@promotions/testkit/fixtures';
+import { EVENTS_IN_SNAPSHOT } from '../../planner/pass/events';
 
 describeEachDatabase('deployment events', databases => {
   it('are queued in arrival order and make their pipeline due', async () => {

@@ -1,9 +1,9 @@
 import {
-  EVENTS_IN_SNAPSHOT,
   PendingEvent,
   SettledEvent,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { Knex } from 'knex';
+import { EVENTS_IN_SNAPSHOT } from '../../planner/pass/events';
 import { INLINE_LIMIT, keyIn, tableOfRows } from '../sql/dialect';
 import { fromJson, Millis, toJson } from '../sql/rows';
 import { Selection } from '../sql/batchedReads';

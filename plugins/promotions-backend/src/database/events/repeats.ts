@@ -1,5 +1,5 @@
 import { TargetState } from '@promotions/backstage-plugin-promotions-common';
-import { PendingEvent } from '@promotions/backstage-plugin-promotions-common/engine';
+import { PendingEvent } from '@promotions/backstage-plugin-promotions-common/internal';
 import { Knex } from 'knex';
 import { isPostgres, keyIn, tableOfRows } from '../sql/dialect';
 import { Row } from '../tables/Table';

@@ -1,4 +1,4 @@
-import { PipelineSnapshot } from '@promotions/backstage-plugin-promotions-common/engine';
+import { PipelineSnapshot } from '@promotions/backstage-plugin-promotions-common/internal';
 import { Knex } from 'knex';
 import { markDue } from '../scheduling/due';
 import { Selection } from '../sql/batchedReads';

@@ -1,5 +1,5 @@
 import { Promotion } from '@promotions/backstage-plugin-promotions-common';
-import { ENGINE_ACTOR } from '@promotions/backstage-plugin-promotions-common/engine';
+import { ENGINE_ACTOR } from '@promotions/backstage-plugin-promotions-common/internal';
 import { Knex } from 'knex';
 import { Database } from '../database';
 import { leaseTime } from '../leases/leaseClock';

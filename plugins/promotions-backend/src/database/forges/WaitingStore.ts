@@ -1,4 +1,4 @@
-import { CheckAnswer } from '@promotions/backstage-plugin-promotions-common/engine';
+import { CheckAnswer } from '@promotions/backstage-plugin-promotions-common/internal';
 import { Database } from '../database';
 import { fromJson } from '../sql/rows';
 import { markDue } from '../scheduling/due';

@@ -8,7 +8,7 @@ import {
 import {
   commitOf,
   freightOrder,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { Knex } from 'knex';
 import { INLINE_LIMIT, keyIn } from '../sql/dialect';
 import { isUniqueViolation } from '../sql/errors';

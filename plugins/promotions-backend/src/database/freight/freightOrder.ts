@@ -2,11 +2,8 @@ import {
   Freight,
   Pipeline,
 } from '@promotions/backstage-plugin-promotions-common';
-import {
-  originOrder,
-  withMadeAt,
-} from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
+import { originOrder, withMadeAt } from '../../planner/versions/placement';
 import { mapInSlices, runInSlices } from '../../lib/timeSlices';
 import { fromOptionalJson, inBatches } from '../sql/rows';
 import { FreightRow, orderColumns, toFreight } from './freight';

@@ -1,4 +1,4 @@
-import { revisionTerms } from '@promotions/backstage-plugin-promotions-common/engine';
+import { revisionTerms } from '@promotions/backstage-plugin-promotions-common/internal';
 import { Knex } from 'knex';
 import { tableOfKeys, forEachRow } from '../sql/dialect';
 

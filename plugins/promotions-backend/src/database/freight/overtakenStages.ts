@@ -5,7 +5,7 @@ import {
 import {
   displayVersion,
   ENGINE_ACTOR,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { Knex } from 'knex';
 import { holds } from '../tables/holds';
 import { stays } from '../tables/stays';

@@ -1,5 +1,5 @@
 import { Artifact } from '@promotions/backstage-plugin-promotions-common';
-import { artifactTerms } from '@promotions/backstage-plugin-promotions-common/engine';
+import { artifactTerms } from '@promotions/backstage-plugin-promotions-common/internal';
 import { Knex } from 'knex';
 import { isPostgres, tableOfRows } from '../sql/dialect';
 import { fromJson } from '../sql/rows';

@@ -1,4 +1,4 @@
-import { Incident } from '@promotions/backstage-plugin-promotions-common/engine';
+import { Incident } from '@promotions/backstage-plugin-promotions-common/internal';
 import { Knex } from 'knex';
 import { fromJson } from '../sql/rows';
 import { incidents } from '../tables/incidents';

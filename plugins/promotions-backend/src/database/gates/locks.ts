@@ -1,4 +1,4 @@
-import { HeldLock } from '@promotions/backstage-plugin-promotions-common/engine';
+import { HeldLock } from '@promotions/backstage-plugin-promotions-common/internal';
 import { Knex } from 'knex';
 import { keyIn } from '../sql/dialect';
 import { Selection, sortedBy } from '../sql/batchedReads';

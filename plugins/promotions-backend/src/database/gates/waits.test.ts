@@ -1,5 +1,5 @@
 import { InputError } from '@backstage/errors';
-import { Wait } from '@promotions/backstage-plugin-promotions-common/engine';
+import { Wait } from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   describeEachDatabase,
   describePostgres,

@@ -1,5 +1,5 @@
 import { Page } from '@promotions/backstage-plugin-promotions-common';
-import { Wait } from '@promotions/backstage-plugin-promotions-common/engine';
+import { Wait } from '@promotions/backstage-plugin-promotions-common/internal';
 import { Knex } from 'knex';
 import { keyIn } from '../sql/dialect';
 import { newId } from '../sql/ids';

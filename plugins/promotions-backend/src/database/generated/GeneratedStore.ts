@@ -2,8 +2,8 @@ import {
   Pipeline,
   PipelineSummary,
 } from '@promotions/backstage-plugin-promotions-common';
-import { GENERATED_REF } from '@promotions/backstage-plugin-promotions-common/engine';
-import { GeneratedSpec } from '@promotions/backstage-plugin-promotions-node/engine';
+import { GENERATED_REF } from '@promotions/backstage-plugin-promotions-common/internal';
+import { GeneratedSpec } from '@promotions/backstage-plugin-promotions-node/internal';
 import { Knex } from 'knex';
 import { Database } from '../database';
 import { saveOnlyDocuments } from '../pipelines/batchedDocuments';

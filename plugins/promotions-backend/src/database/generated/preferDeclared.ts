@@ -1,4 +1,4 @@
-import { GENERATED_REF } from '@promotions/backstage-plugin-promotions-common/engine';
+import { GENERATED_REF } from '@promotions/backstage-plugin-promotions-common/internal';
 
 /**
  * Returns the stored pipelines of an entity that a document may continue. If an

@@ -6,7 +6,7 @@ import { Knex } from 'knex';
 import {
   NewTimelineEntry,
   TypedTimelineEntry,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { keyIn } from '../sql/dialect';
 import { newId } from '../sql/ids';
 import { NEWEST_ID_FIRST, readPage } from '../sql/paging';

@@ -3,7 +3,7 @@ import { Freeze, Policy } from '@promotions/backstage-plugin-promotions-common';
 import {
   ENGINE_ACTOR,
   followRename,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { Knex } from 'knex';
 import { freezes, policies } from '../administration/rules';
 import { RuleTable } from '../administration/RuleTable';

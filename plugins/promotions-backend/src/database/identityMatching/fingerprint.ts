@@ -10,7 +10,7 @@ import {
   knownValues,
   placesNamed,
   repositoryKey,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { hash } from 'node:crypto';
 import { posix } from 'node:path';
 import {

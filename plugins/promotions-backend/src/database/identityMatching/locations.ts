@@ -1,6 +1,6 @@
 import { ANNOTATION_LOCATION, Entity } from '@backstage/catalog-model';
 import { TEMPLATE_REF_PREFIX } from '@promotions/backstage-plugin-promotions-common';
-import { repositoryKey } from '@promotions/backstage-plugin-promotions-common/engine';
+import { repositoryKey } from '@promotions/backstage-plugin-promotions-common/internal';
 
 /** The repository in the file URLs of GitLab, Azure DevOps, and the other forges. */
 const REPOSITORY_PATTERNS = [

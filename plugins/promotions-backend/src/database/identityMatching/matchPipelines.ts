@@ -1,4 +1,4 @@
-import { GENERATED_REF } from '@promotions/backstage-plugin-promotions-common/engine';
+import { GENERATED_REF } from '@promotions/backstage-plugin-promotions-common/internal';
 import { fileOf, isTemplateRef } from './locations';
 
 /** A pipeline in a document that was just read. */

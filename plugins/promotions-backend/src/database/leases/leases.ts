@@ -2,7 +2,7 @@ import { StepRecord } from '@promotions/backstage-plugin-promotions-common';
 import {
   PromotionPlan,
   TaskPlan,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { Knex } from 'knex';
 import { markDue } from '../scheduling/due';
 import { withUrgency } from '../scheduling/urgency';

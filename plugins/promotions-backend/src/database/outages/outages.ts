@@ -2,7 +2,7 @@ import {
   Condition,
   Pipeline,
 } from '@promotions/backstage-plugin-promotions-common';
-import { isMuted } from '@promotions/backstage-plugin-promotions-common/engine';
+import { isMuted } from '@promotions/backstage-plugin-promotions-common/internal';
 import { Knex } from 'knex';
 import { resolutionAlert, writeOutbox } from '../outbox/outbox';
 import { selectGeneratedMark } from '../tables/generatedMark';

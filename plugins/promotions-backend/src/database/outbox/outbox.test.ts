@@ -12,7 +12,7 @@ import {
   when,
   writeChanges,
 } from '@promotions/testkit/fixtures';
-import { TypedTimelineEntry } from '@promotions/backstage-plugin-promotions-common/engine';
+import { TypedTimelineEntry } from '@promotions/backstage-plugin-promotions-common/internal';
 import { OutboxEntry, Store } from '../Store';
 import { writeOutbox } from './outbox';
 

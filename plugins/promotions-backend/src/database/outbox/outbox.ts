@@ -1,11 +1,10 @@
 import { StageRun } from '@promotions/backstage-plugin-promotions-common';
 import {
-  FindingNotification,
   promotionOfRun,
-  Resolution,
   TypedTimelineEntry,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { Knex } from 'knex';
+import { FindingNotification, Resolution } from '../../planner/pass/incidents';
 import { leaseClock, leaseTime } from '../leases/leaseClock';
 import { isPostgres, keyIn } from '../sql/dialect';
 import { newId } from '../sql/ids';

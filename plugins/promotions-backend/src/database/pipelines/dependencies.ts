@@ -9,7 +9,7 @@ import {
   GENERATED_REF,
   Landing,
   replacedIn,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { Knex } from 'knex';
 import { selectGeneratedMark } from '../tables/generatedMark';
 import { readExternalRelease } from './externalDependencies';

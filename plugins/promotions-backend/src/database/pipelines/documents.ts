@@ -3,14 +3,14 @@ import {
   PipelineSummary,
 } from '@promotions/backstage-plugin-promotions-common';
 import { Knex } from 'knex';
-import { isTransientFailure } from '../../lib/isTransientFailure';
 import { isDeepStrictEqual } from 'node:util';
 import {
   NewTimelineEntry,
   ByKind,
   TimelineData,
-  withFormerStageNames,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
+import { isTransientFailure } from '../../lib/isTransientFailure';
+import { withFormerStageNames } from '../../planner/pass/stageRename';
 import { fileOf, isTemplateRef } from '../identityMatching/locations';
 import { recordDocuments } from '../changeLog/pipelines';
 import { isPostgres, keyIn } from '../sql/dialect';

@@ -2,7 +2,7 @@ import { artifactVersion } from '@promotions/backstage-plugin-promotions-common'
 import {
   DependencyState,
   hasPassed,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { Knex } from 'knex';
 import { toFreight } from '../freight/freight';
 import { Millis, toIso } from '../sql/rows';

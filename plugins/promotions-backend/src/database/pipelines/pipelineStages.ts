@@ -5,7 +5,7 @@ import {
 import {
   matchingStages,
   RuledStage,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { Knex } from 'knex';
 import { setImmediate } from 'node:timers/promises';
 import {

@@ -4,16 +4,18 @@ import {
   Stage,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
-  findStageRename,
-  keepsPlan,
   NewTimelineEntry,
   PendingEvent,
   planDefinition,
+  PromotionPlan,
+} from '@promotions/backstage-plugin-promotions-common/internal';
+import { Knex } from 'knex';
+import {
+  findStageRename,
+  keepsPlan,
   StageRename,
   withNewName,
-  PromotionPlan,
-} from '@promotions/backstage-plugin-promotions-common/engine';
-import { Knex } from 'knex';
+} from '../../planner/pass/stageRename';
 import { fromJson, toJson } from '../sql/rows';
 import { TABLES } from '../tables';
 import { PipelineRow } from '../tables/pipelines';

@@ -1,5 +1,5 @@
 import { Entity } from '@backstage/catalog-model';
-import { formerRefsOf } from '@promotions/backstage-plugin-promotions-common/engine';
+import { formerRefsOf } from '@promotions/backstage-plugin-promotions-common/internal';
 import { Knex } from 'knex';
 import { fromJson } from '../sql/rows';
 

@@ -1,7 +1,7 @@
 import {
   allReports,
   PipelineSnapshot,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { Knex } from 'knex';
 import { keyIn } from '../sql/dialect';
 import { toCurrent } from '../stageRuns/stays';

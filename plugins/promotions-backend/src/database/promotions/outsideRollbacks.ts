@@ -1,4 +1,4 @@
-import { describeRollbackByHand } from '@promotions/backstage-plugin-promotions-common/engine';
+import { describeRollbackByHand } from '@promotions/backstage-plugin-promotions-common/internal';
 import { Knex } from 'knex';
 import { PipelineChanges } from '../types';
 import { carries } from './promotions';

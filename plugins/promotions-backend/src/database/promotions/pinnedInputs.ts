@@ -1,4 +1,4 @@
-import { PromotionFacts } from '@promotions/backstage-plugin-promotions-common/engine';
+import { PromotionFacts } from '@promotions/backstage-plugin-promotions-common/internal';
 import { Knex } from 'knex';
 import { isPostgres } from '../sql/dialect';
 import { queueInsert } from '../sql/batchedInserts';

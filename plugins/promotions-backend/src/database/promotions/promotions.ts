@@ -4,12 +4,10 @@ import {
   PromotionPhase,
   StepRecord,
 } from '@promotions/backstage-plugin-promotions-common';
-import {
-  hasPromotionEnded,
-  PromotionPlan,
-  stepRecords,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+import { PromotionPlan } from '@promotions/backstage-plugin-promotions-common/internal';
 import { Knex } from 'knex';
+import { hasPromotionEnded } from '../../planner/pass/state/work';
+import { stepRecords } from '../../planner/pass/stepRecords';
 import { isPostgres, keyIn } from '../sql/dialect';
 import { NEWEST_ID_FIRST, readPage } from '../sql/paging';
 import { fromJson, Millis, NO_LEASE, toJson, toMillis } from '../sql/rows';

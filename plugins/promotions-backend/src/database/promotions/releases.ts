@@ -2,7 +2,7 @@ import {
   Promotion,
   StageRun,
 } from '@promotions/backstage-plugin-promotions-common';
-import { releaseRun } from '@promotions/backstage-plugin-promotions-common/engine';
+import { releaseRun } from '@promotions/backstage-plugin-promotions-common/internal';
 import { Knex } from 'knex';
 import { asJson, isPostgres, keyIn } from '../sql/dialect';
 import { carries } from './promotions';

@@ -1,8 +1,8 @@
-import { OutsideRevision } from '@promotions/backstage-plugin-promotions-common';
 import {
-  StoredDesiredState,
+  OutsideRevision,
   VersionField,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common';
+import { StoredDesiredState } from '@promotions/backstage-plugin-promotions-common/internal';
 import { Knex } from 'knex';
 import {
   fromJson,

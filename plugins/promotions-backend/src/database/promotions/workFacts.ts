@@ -1,5 +1,5 @@
 import { Freight } from '@promotions/backstage-plugin-promotions-common';
-import { PromotionFacts } from '@promotions/backstage-plugin-promotions-common/engine';
+import { PromotionFacts } from '@promotions/backstage-plugin-promotions-common/internal';
 import { Knex } from 'knex';
 import { keyIn } from '../sql/dialect';
 import { toFreight } from '../freight/freight';

@@ -1,4 +1,4 @@
-import { isRollbackPromotion } from '@promotions/backstage-plugin-promotions-common/engine';
+import { isRollbackPromotion } from '@promotions/backstage-plugin-promotions-common/internal';
 import { Knex } from 'knex';
 import { keyIn } from '../sql/dialect';
 import { IN_FLIGHT } from '../tables/promotions';

@@ -1,12 +1,12 @@
 import {
   isUnfinished,
   hasFreight,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { Knex } from 'knex';
 import {
   Cache,
   estimateBytes,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { toSummary } from '../pipelines/pipelines';
 import { readBatch } from '../sql/batchedReads';
 import { toLocks } from '../gates/locks';

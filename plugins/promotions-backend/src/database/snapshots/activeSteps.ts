@@ -1,7 +1,7 @@
 import {
   APPROVAL_STEP,
   PipelineSnapshot,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { Knex } from 'knex';
 import { COLUMNS, StepColumns, STEPS, toStep } from '../steps/steps';
 import { Selection, sortedBy } from '../sql/batchedReads';

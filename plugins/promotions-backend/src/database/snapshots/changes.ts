@@ -1,6 +1,8 @@
-import { hasPassed } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  hasPassed,
+  NewTimelineEntry,
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { Knex } from 'knex';
-import { NewTimelineEntry } from '@promotions/backstage-plugin-promotions-common/engine';
 import { recordAdoptions, recordOutsideChanges } from '../changeLog/pipelines';
 import { recordFinishedWork } from '../changeLog/work';
 import { recordExternalReleases } from '../changeLog/externalReleases';

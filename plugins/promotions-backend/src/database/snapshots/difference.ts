@@ -6,7 +6,7 @@ import {
 import {
   PipelineSnapshot,
   Wait,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { listChangedReleases } from '../delivery/changedReleases';
 import { PipelineChanges } from '../types';
 import {

@@ -6,7 +6,7 @@ import {
 import {
   declaredOrigin,
   isControlFlow,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { Knex } from 'knex';
 import { NEWEST_FIRST } from '../freight/freight';
 import { IS_SET } from '../promotions/promotions';

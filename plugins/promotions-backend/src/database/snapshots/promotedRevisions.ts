@@ -2,7 +2,7 @@ import {
   ConditionWatch,
   OutsideRevision,
 } from '@promotions/backstage-plugin-promotions-common';
-import { PromotedRevision } from '@promotions/backstage-plugin-promotions-common/engine';
+import { PromotedRevision } from '@promotions/backstage-plugin-promotions-common/internal';
 import { Knex } from 'knex';
 import { isDeepStrictEqual } from 'node:util';
 import { recordWork } from '../changeLog/work';

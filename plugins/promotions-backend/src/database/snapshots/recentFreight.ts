@@ -1,4 +1,4 @@
-import { SnapshotGaps } from '@promotions/backstage-plugin-promotions-common/engine';
+import { SnapshotGaps } from '@promotions/backstage-plugin-promotions-common/internal';
 import { Knex } from 'knex';
 import { NEWEST_FIRST, newestFreight } from '../freight/freight';
 import { Selection } from '../sql/batchedReads';

@@ -1,5 +1,6 @@
 import { Gate, Pipeline } from '@promotions/backstage-plugin-promotions-common';
 import { Knex } from 'knex';
+import { FreightNeed } from '@promotions/backstage-plugin-promotions-common/internal';
 import { runInSlices, mapInSlices } from '../../lib/timeSlices';
 import { selectStatus, toWithStatus } from '../freight/freightStatus';
 import { selectNotes } from '../freight/subscriptions';
@@ -37,7 +38,6 @@ import { promotions } from '../tables/promotions';
 import { Row } from '../tables/Table';
 import { selectTasks, toTasks } from '../stageRuns/tasks';
 import { Selection, readCachedBatch, sortedBy } from '../sql/batchedReads';
-import { FreightNeed } from '@promotions/backstage-plugin-promotions-common/engine';
 import { selectOrigins } from './recentFreight';
 import { keyIn } from '../sql/dialect';
 import { countFreight, toFreight } from '../freight/freight';

@@ -11,7 +11,7 @@ import {
   mainOrigins,
   rolledBackBy,
   SnapshotGaps,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { Knex } from 'knex';
 import { freightNamedBy } from '../freight/freightRevisions';
 import { readBatch, Selection } from '../sql/batchedReads';

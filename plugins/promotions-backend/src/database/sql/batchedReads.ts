@@ -2,7 +2,7 @@ import { Knex } from 'knex';
 import {
   Cache,
   estimateBytes,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { mapInSlices, runInSlices } from '../../lib/timeSlices';
 import { CompiledQuery, isPostgres } from './dialect';
 import { manyRows } from './manyRows';

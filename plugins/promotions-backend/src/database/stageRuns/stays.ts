@@ -6,7 +6,7 @@ import {
 import {
   EarlierStay,
   EndedStay,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { Knex } from 'knex';
 import { keyIn, tableOfRows, forEachRow } from '../sql/dialect';
 import { newId } from '../sql/ids';

@@ -7,7 +7,7 @@ import {
   isUnfinished,
   NewTask,
   TaskPlan,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { Knex } from 'knex';
 import { compact, fromJson, NO_LEASE, toJson } from '../sql/rows';
 import { openRuns } from './openRuns';

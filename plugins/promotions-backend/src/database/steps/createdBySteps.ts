@@ -1,5 +1,5 @@
 import { MadeBySteps } from '@promotions/backstage-plugin-promotions-common';
-import { madeBySteps } from '@promotions/backstage-plugin-promotions-common/engine';
+import { madeBySteps } from '@promotions/backstage-plugin-promotions-common/internal';
 import { Knex } from 'knex';
 import { asJson, keyIn } from '../sql/dialect';
 import { COLUMNS, StepColumns, STEPS, toSteps } from './steps';

@@ -1,4 +1,4 @@
-import { ChangeReading } from '@promotions/backstage-plugin-promotions-common/engine';
+import { ChangeReading } from '@promotions/backstage-plugin-promotions-common/internal';
 import { instant, json, text } from './column';
 import { Table } from './Table';
 

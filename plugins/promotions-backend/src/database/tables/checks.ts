@@ -1,4 +1,4 @@
-import { CheckAnswer } from '@promotions/backstage-plugin-promotions-common/engine';
+import { CheckAnswer } from '@promotions/backstage-plugin-promotions-common/internal';
 import { instant, json, number, text } from './column';
 import { Table } from './Table';
 

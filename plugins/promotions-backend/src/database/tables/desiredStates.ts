@@ -1,4 +1,4 @@
-import { StoredDesiredState } from '@promotions/backstage-plugin-promotions-common/engine';
+import { StoredDesiredState } from '@promotions/backstage-plugin-promotions-common/internal';
 import { json, text } from './column';
 import { Table } from './Table';
 

@@ -4,11 +4,9 @@ import {
   FreightStatus,
   promotionCreatePermission,
   Rejection,
-} from '@promotions/backstage-plugin-promotions-common';
-import {
-  FreightInStage,
   RollbackMark,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common';
+import { FreightInStage } from '../../planner/pass/state/freight';
 import { flag, instant, json, number, text } from './column';
 import { Table } from './Table';
 

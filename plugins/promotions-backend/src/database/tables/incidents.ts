@@ -1,4 +1,4 @@
-import { Incident } from '@promotions/backstage-plugin-promotions-common/engine';
+import { Incident } from '@promotions/backstage-plugin-promotions-common/internal';
 import { instant, json, text } from './column';
 import { Table } from './Table';
 

@@ -1,4 +1,4 @@
-import { HeldLock } from '@promotions/backstage-plugin-promotions-common/engine';
+import { HeldLock } from '@promotions/backstage-plugin-promotions-common/internal';
 import { instant, text } from './column';
 import { Table } from './Table';
 

@@ -1,5 +1,5 @@
 import { Promotion } from '@promotions/backstage-plugin-promotions-common';
-import { hasPromotionEnded } from '@promotions/backstage-plugin-promotions-common/engine';
+import { hasPromotionEnded } from '../../planner/pass/state/work';
 import { flag, instant, json, number, text } from './column';
 import { Changed, Table } from './Table';
 

@@ -1,4 +1,4 @@
-import { Wait } from '@promotions/backstage-plugin-promotions-common/engine';
+import { Wait } from '@promotions/backstage-plugin-promotions-common/internal';
 import { text } from './column';
 import { Table } from './Table';
 

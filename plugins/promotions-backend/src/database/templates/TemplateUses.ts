@@ -5,7 +5,7 @@ import {
 import {
   GENERATED_REF,
   pipelineNamesOf,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { isTemplateRef } from '../identityMatching/locations';
 import { Database } from '../database';
 import { preferDeclared } from '../generated/preferDeclared';

@@ -1,7 +1,7 @@
 import {
   Wait,
   NewTimelineEntry,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 
 /** A wait, with the fields needed for permission checks. */
 export interface WaitInStage extends Wait {

@@ -6,13 +6,12 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   Appended,
-  FindingNotification,
   PromotionFacts,
-  ReleasedVersion,
-  Resolution,
-} from '@promotions/backstage-plugin-promotions-common/engine';
-import { Alert } from './outboxMessages';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { ForgeDeployment } from '@promotions/backstage-plugin-promotions-node';
+import { FindingNotification, Resolution } from '../../planner/pass/incidents';
+import { ReleasedVersion } from '../../planner/delivery/releases';
+import { Alert } from './outboxMessages';
 import type { TableChanges } from '../tables';
 import { WorkRef } from './work';
 

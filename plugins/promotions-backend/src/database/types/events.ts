@@ -2,7 +2,7 @@ import {
   Pipeline,
   TargetState,
 } from '@promotions/backstage-plugin-promotions-common';
-import { PendingEvent } from '@promotions/backstage-plugin-promotions-common/engine';
+import { PendingEvent } from '@promotions/backstage-plugin-promotions-common/internal';
 import { SeenDeployment } from '@promotions/backstage-plugin-promotions-node';
 
 /** The revisions of a deployment, as a controller reports them. */

@@ -1,7 +1,7 @@
 import {
   NewTimelineEntry,
   TypedTimelineEntry,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { dataOf, OutboxMessage, toMessage } from './outboxMessages';
 
 const fields = {

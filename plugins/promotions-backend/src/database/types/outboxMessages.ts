@@ -2,12 +2,11 @@ import { NotificationSendOptions } from '@backstage/plugin-notifications-node';
 import {
   ByKind,
   EntryFields,
-  FindingNotification,
-  Resolution,
   TimelineData,
   TimelineKind,
   TypedTimelineEntry,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
+import { FindingNotification, Resolution } from '../../planner/pass/incidents';
 
 /**
  * The data fields that are copied from a timeline entry to its outbox message,

@@ -11,7 +11,7 @@ import {
 import {
   PipelineSnapshot,
   StoredDesiredState,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 
 /**
  * The part of a snapshot that comes from the database. The engine adds the

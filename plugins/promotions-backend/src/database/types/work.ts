@@ -8,7 +8,7 @@ import {
   PromotionFacts,
   PromotionPlan,
   TaskPlan,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { Knex } from 'knex';
 
 /** The worker lost its lease and must stop. */

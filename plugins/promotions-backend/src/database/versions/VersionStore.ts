@@ -6,9 +6,9 @@ import {
 import {
   allReports,
   hasDeployedUnknown,
-  VersionSearch,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { Knex } from 'knex';
+import { VersionSearch } from '../../planner/versions/search/VersionSearch';
 import { Database } from '../database';
 import { readVersionRecords } from '../pipelines/versionRecords';
 import { keyIn, tableOfRows } from '../sql/dialect';

@@ -1,9 +1,7 @@
 import { Board, Stage } from '@promotions/backstage-plugin-promotions-common';
-import {
-  freightId,
-  isControlFlow,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+import { isControlFlow } from '@promotions/backstage-plugin-promotions-common/internal';
 import { ADA, CLUSTER, RITA } from '@promotions/testkit/engine';
+import { freightId } from '../../planner/versions/freightId';
 import { Random } from '../../execution/steps/__testUtils__/random';
 import { changeOutside } from './changeOutside';
 import { Twin, TwinEngines } from './TwinEngines';

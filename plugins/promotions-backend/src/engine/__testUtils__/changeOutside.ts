@@ -1,4 +1,4 @@
-import { withDesiredState } from '@promotions/backstage-plugin-promotions-common/engine';
+import { withDesiredState } from '../../planner/pass/state/desiredStates';
 import { changePipeline, PipelineAccess } from '../changePipeline';
 
 /** Stores the observation of a commit that replaced a stage's version in git. */

@@ -1,4 +1,4 @@
-import { artifactTerms } from '@promotions/backstage-plugin-promotions-common/engine';
+import { artifactTerms } from '@promotions/backstage-plugin-promotions-common/internal';
 import { TestEngine } from '@promotions/testkit/engine';
 import { decision, freight, run } from '@promotions/testkit/fixtures';
 import { Knex } from 'knex';

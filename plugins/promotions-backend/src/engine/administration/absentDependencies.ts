@@ -3,7 +3,7 @@ import { Gate } from '@promotions/backstage-plugin-promotions-common';
 import {
   DependencyState,
   entityName,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { listDependencies } from '../../database/pipelines/dependencies';
 import { StoredSnapshot } from '../../database/Store';
 

@@ -7,7 +7,7 @@ import {
 import {
   isFreezeOver,
   formatList,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { ulid } from 'ulid';
 import { parseEnvironment } from './schemas';
 import { Precondition } from '../../database/administration/conflicts';

@@ -4,7 +4,7 @@ import {
   Page,
   Policy,
 } from '@promotions/backstage-plugin-promotions-common';
-import { isFreezeOver } from '@promotions/backstage-plugin-promotions-common/engine';
+import { isFreezeOver } from '@promotions/backstage-plugin-promotions-common/internal';
 import { ulid } from 'ulid';
 import { Precondition } from '../../database/administration/conflicts';
 import { DescribeStage } from '../../database/Store';

@@ -1,5 +1,5 @@
 import { Freeze, Policy } from '@promotions/backstage-plugin-promotions-common';
-import { freezeLabel } from '@promotions/backstage-plugin-promotions-common/engine';
+import { freezeLabel } from '@promotions/backstage-plugin-promotions-common/internal';
 import { DescribeStage } from '../../database/Store';
 
 /** Who changed a rule, and when. */

@@ -13,7 +13,7 @@ import {
   rulesForEntity,
   StageRules,
   stepApprovals,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   factsWithCurrentNames,
   Rule,

@@ -15,7 +15,7 @@ import {
   requesterOf,
   resolveApprovers,
   StepApproval,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { Actor } from '../callers';
 
 /**

@@ -10,7 +10,7 @@ import {
   stageGates,
   StepApproval,
   stepApprovals,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   EngineSnapshot,
   PipelineAccess,

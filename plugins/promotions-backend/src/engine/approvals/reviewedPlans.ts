@@ -17,7 +17,7 @@ import {
   PipelineSnapshot,
   planChanges,
   releasePlan,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { Store } from '../../database/Store';
 import { findFreight, findMembers, findStage } from '../lookup';
 import { readFacts, withPinnedInputs } from '../work/facts';

@@ -6,10 +6,10 @@ import {
 import {
   PipelineSnapshot,
   hasPlanChanged,
-  hasStageMoved,
   isRollbackPromotion,
   versionIn,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
+import { hasStageMoved } from '../../planner/pass/requests';
 
 /** The versions that the caller expects in the stage. */
 type Preconditions = Pick<CreatePromotionRequest, 'stage' | 'seen'>;

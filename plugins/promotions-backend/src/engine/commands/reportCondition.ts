@@ -7,11 +7,13 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   conditionAt,
-  findCondition,
   REPORTED_CONDITIONS,
-  appendTimeline,
+} from '@promotions/backstage-plugin-promotions-common/internal';
+import {
+  findCondition,
   withConditions,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '../../planner/pass/state/conditions';
+import { appendTimeline } from '../../planner/pass/state/appended';
 import {
   changePipeline,
   EngineSnapshot,

@@ -2,11 +2,13 @@ import { Condition } from '@promotions/backstage-plugin-promotions-common';
 import {
   conditionAt,
   ENGINE_ACTOR,
-  findCondition,
-  appendTimeline,
-  withConditions,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { StepCondition } from '@promotions/backstage-plugin-promotions-node';
+import {
+  findCondition,
+  withConditions,
+} from '../../planner/pass/state/conditions';
+import { appendTimeline } from '../../planner/pass/state/appended';
 import {
   changePipeline,
   EngineSnapshot,

@@ -4,14 +4,14 @@ import {
   UpdateFreightRequest,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
-  changeFreight,
   displayVersion,
   ENGINE_ACTOR,
-  appendTimeline,
   ByKind,
   TimelineData,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { isDeepStrictEqual } from 'node:util';
+import { changeFreight } from '../../planner/pass/state/freight';
+import { appendTimeline } from '../../planner/pass/state/appended';
 import { WorkRef } from '../../database/Store';
 import {
   changePipeline,

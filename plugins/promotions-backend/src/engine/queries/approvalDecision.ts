@@ -8,7 +8,7 @@ import {
   decideStepApproval,
   PipelineSnapshot,
   StepApproval,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { withPlanDigest } from '../approvals/reviewedPlans';
 
 /**

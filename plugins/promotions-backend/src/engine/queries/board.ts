@@ -9,7 +9,7 @@ import {
   isStale,
   promotionName,
   requireFreight,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { firstPageOf } from '../../database/freight/freight';
 import { mapInSlices, runInSlices } from '../../lib/timeSlices';
 import { Store } from '../../database/Store';

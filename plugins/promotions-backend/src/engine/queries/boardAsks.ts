@@ -2,7 +2,7 @@ import { Decision } from '@promotions/backstage-plugin-promotions-common';
 import {
   decideStepApproval,
   stepApprovals,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { Store } from '../../database/Store';
 import { withRunningPlan } from '../approvals/reviewedPlans';
 import { EngineSnapshot } from '../changePipeline';

@@ -11,7 +11,6 @@ import {
 import {
   AUTOMATION_PAUSED,
   changeLimit,
-  collectAdviceFacts,
   createDecider,
   describeExternal,
   describeRollbackByHand,
@@ -20,7 +19,6 @@ import {
   listRollbackTriggers,
   formatList,
   hasAutoPromotion,
-  hasPromotionEnded,
   instantName,
   investigate,
   isControlFlow,
@@ -28,7 +26,6 @@ import {
   isOpen,
   isRunOf,
   isStarved,
-  listBoardCanaries,
   localRequirementMessage,
   memberDecisions,
   overridesInForce,
@@ -39,17 +36,20 @@ import {
   returnsTo,
   RollbackTrigger,
   selectCandidates,
-  stageFacts,
   stageFailures,
-  stageFindings,
   stageGates,
   suggestFreight,
   takesPromotions,
   toServingView,
   findPolicyObstacle,
   withoutFileContents,
-  withRequestStates,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
+import { collectAdviceFacts } from '../../planner/pass/adviceFacts';
+import { hasPromotionEnded } from '../../planner/pass/state/work';
+import { listBoardCanaries } from '../../planner/pass/canaries';
+import { stageFacts } from '../../planner/findings/collectFacts';
+import { stageFindings } from '../../planner/findings/stageFindings';
+import { withRequestStates } from '../../planner/pass/requests';
 import { Contacts } from '../administration/rules';
 import { EngineSnapshot } from '../changePipeline';
 import { withPlanDigest } from '../approvals/reviewedPlans';

@@ -1,12 +1,14 @@
-import { Freight } from '@promotions/backstage-plugin-promotions-common';
 import {
+  Freight,
   compareFreight,
+} from '@promotions/backstage-plugin-promotions-common';
+import {
   declaredOrigin,
   describeMissingArtifacts,
   displayVersion,
-  findMistakes,
   isUnlisted,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
+import { findMistakes } from '../../planner/versions/findMistakes';
 import { Actor } from '../callers';
 import { PipelineAccess, readSnapshot } from '../changePipeline';
 import {

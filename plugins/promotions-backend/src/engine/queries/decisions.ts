@@ -6,7 +6,7 @@ import {
 import {
   createDecider,
   decideForApprovers,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { mapInSlices, runInSlices } from '../../lib/timeSlices';
 import {
   PipelineAccess,

@@ -2,7 +2,7 @@ import { Board } from '@promotions/backstage-plugin-promotions-common';
 import {
   displayVersion,
   isUnlisted,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   isSubscribed,
   originNotesOf,

@@ -9,16 +9,16 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   APPROVAL_STEP,
-  assessRequest,
   changesSinceRequest,
   decideStepApproval,
   continuesOnError,
   isRollbackPromotion,
-  plannedWork,
   releaseOutcome,
   stepApprovals,
   withoutSealedOutput,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
+import { assessRequest } from '../../planner/pass/requests';
+import { plannedWork } from '../../planner/pass/promotions';
 import {
   PipelineAccess,
   readSnapshotIfDeclared,

@@ -12,7 +12,7 @@ import {
   canRerun,
   TASK_PHASES,
   withoutSealedOutput,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   EngineSnapshot,
   PipelineAccess,

@@ -1,8 +1,4 @@
 import {
-  withChangeReading,
-  withConditions,
-} from '@promotions/backstage-plugin-promotions-common/engine';
-import {
   ADA,
   BEN,
   component,
@@ -11,6 +7,8 @@ import {
 } from '@promotions/testkit/api';
 import { describeSqlite } from '@promotions/testkit/databases';
 import { singleStagePipeline } from '@promotions/testkit/engine';
+import { withChangeReading } from '../../planner/pass/changeReadings';
+import { withConditions } from '../../planner/pass/state/conditions';
 import { bensPolicy } from '../../service/router/__testUtils__/hiddenWorld';
 import { changePipeline } from '../changePipeline';
 

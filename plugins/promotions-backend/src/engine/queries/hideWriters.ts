@@ -3,7 +3,7 @@ import {
   ChangeDetails,
   ChangeReading,
   ChangeWriter,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { Store } from '../../database/Store';
 import { Viewer } from '../callers';
 

@@ -13,8 +13,8 @@ import {
   stageGates,
   StepApproval,
   stepApprovals,
-  withRequestStates,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
+import { withRequestStates } from '../../planner/pass/requests';
 import { refusalOf, stepRefusalOf } from '../approvals/approvalRefusals';
 import {
   EngineSnapshot,

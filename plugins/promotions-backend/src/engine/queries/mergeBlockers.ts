@@ -2,7 +2,7 @@ import { NotFoundError } from '@backstage/errors';
 import {
   MergeBlocker,
   mergeBlockers,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { PipelineAccess, queryPipeline } from '../changePipeline';
 
 /** Evaluates the rules now, because the pass that records them may be late. */

@@ -5,7 +5,7 @@ import {
 import {
   memberDecisions,
   TargetVersions,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 
 /**
  * Returns the freight that the stages refer to but the page omits, so that

@@ -1,5 +1,5 @@
 import { Promotion } from '@promotions/backstage-plugin-promotions-common';
-import { releaseOutcome } from '@promotions/backstage-plugin-promotions-common/engine';
+import { releaseOutcome } from '@promotions/backstage-plugin-promotions-common/internal';
 import { Store } from '../../database/Store';
 
 /** Adds the outcome of the whole release to each promotion of a pipeline. */

@@ -1,5 +1,5 @@
 import { Pipeline } from '@promotions/backstage-plugin-promotions-common';
-import { PipelineSnapshot } from '@promotions/backstage-plugin-promotions-common/engine';
+import { PipelineSnapshot } from '@promotions/backstage-plugin-promotions-common/internal';
 import * as fc from 'fast-check';
 import { describeEachDatabase } from '@promotions/testkit/databases';
 import { goodDocument } from '@promotions/testkit/fixtures';

@@ -5,7 +5,7 @@ import {
 import {
   PromotionPlan,
   replacedIn,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { PipelineAccess, queryPipeline } from '../changePipeline';
 
 /** Returns what a promotion replaces, which is final only once it has started. */

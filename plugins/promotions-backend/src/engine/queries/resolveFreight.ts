@@ -7,7 +7,7 @@ import {
 import {
   didYouMean,
   displayVersion,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { Store } from '../../database/Store';
 
 type FreightNameStore = Pick<

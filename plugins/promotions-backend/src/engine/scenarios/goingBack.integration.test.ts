@@ -1,5 +1,5 @@
 import { Gate } from '@promotions/backstage-plugin-promotions-common';
-import { hideStages } from '@promotions/backstage-plugin-promotions-common/engine';
+import { hideStages } from '@promotions/backstage-plugin-promotions-common/internal';
 import { describeAnyDatabase } from '@promotions/testkit/databases';
 import {
   ADA,

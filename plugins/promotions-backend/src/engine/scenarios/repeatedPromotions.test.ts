@@ -3,7 +3,7 @@ import {
   Promotion,
   StageDocument,
 } from '@promotions/backstage-plugin-promotions-common';
-import { instantName } from '@promotions/backstage-plugin-promotions-common/engine';
+import { instantName } from '@promotions/backstage-plugin-promotions-common/internal';
 import { describeAnyDatabase } from '@promotions/testkit/databases';
 import {
   ADA,

@@ -1,8 +1,7 @@
 import {
   findingsOf,
   stageState,
-  withConditions,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { describeAnyDatabase } from '@promotions/testkit/databases';
 import {
   ADA,
@@ -12,6 +11,7 @@ import {
   linearPipeline,
   TestEngineOptions,
 } from '@promotions/testkit/engine';
+import { withConditions } from '../../planner/pass/state/conditions';
 import { releaseActions } from '../__testUtils__/releaseActions';
 import { changePipeline } from '../changePipeline';
 

@@ -1,8 +1,6 @@
 import { toError } from '@backstage/errors';
-import {
-  bindTaskAuthorizations,
-  withMissingPlans,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+import { withMissingPlans } from '@promotions/backstage-plugin-promotions-common/internal';
+import { bindTaskAuthorizations } from '../../planner/pass/taskAuthorization';
 import { backfillChangeLog } from '../../database/backfillChangeLog';
 import { fillDeployments } from '../../database/delivery/fill';
 import { backfillSortKeys } from '../../database/freight/freightOrder';

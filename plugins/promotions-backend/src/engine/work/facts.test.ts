@@ -1,5 +1,4 @@
 import { FreightRequest } from '@promotions/backstage-plugin-promotions-common';
-import { moveFreight } from '@promotions/backstage-plugin-promotions-common/engine';
 import { goodDocument } from '@promotions/testkit/fixtures';
 import { describeSqlite } from '@promotions/testkit/databases';
 import {
@@ -7,6 +6,7 @@ import {
   createTestEngine,
   linearPipeline,
 } from '@promotions/testkit/engine';
+import { moveFreight } from '../../planner/pass/state/stays';
 import { changePipeline, readSnapshot } from '../changePipeline';
 import { readFacts } from './facts';
 import { workOf } from './work';

@@ -1,5 +1,5 @@
 import { NotFoundError } from '@backstage/errors';
-import { PromotionFacts } from '@promotions/backstage-plugin-promotions-common/engine';
+import { PromotionFacts } from '@promotions/backstage-plugin-promotions-common/internal';
 import { Store, WorkFacts, WorkRef } from '../../database/Store';
 import { Work } from './work';
 

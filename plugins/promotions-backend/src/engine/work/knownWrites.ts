@@ -3,13 +3,13 @@ import {
   StepDefinition,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
+  DeclarationsOf,
+  GIT_STEP,
+} from '@promotions/backstage-plugin-promotions-common/internal';
+import {
   Environments,
   PipelineIdentity,
 } from '../../outbound/environments/Environments';
-import {
-  DeclarationsOf,
-  GIT_STEP,
-} from '@promotions/backstage-plugin-promotions-common/engine';
 
 /**
  * Whether the document alone shows that a task writes to a resource of an

@@ -6,10 +6,10 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   PromotionPlan,
-  runNumber,
   stepName,
   TaskPlan,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
+import { runNumber } from '../../planner/steps/measurements';
 import {
   PromotionLease,
   TaskLease,

@@ -2,17 +2,17 @@ import { Freight } from '@promotions/backstage-plugin-promotions-common';
 import {
   desiredStatesOf,
   FieldReading,
-  findDesiredState,
   repositoryKey,
   requireFreight,
   WritePlace,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { isTerminal } from '@promotions/backstage-plugin-promotions-node';
 import {
   gitHostName,
   hostFailureOf,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { isDeepStrictEqual } from 'node:util';
+import { findDesiredState } from '../../planner/pass/state/desiredStates';
 import {
   RECENT_PROMOTIONS,
   WritingStep,

@@ -1,14 +1,16 @@
-import { Stage } from '@promotions/backstage-plugin-promotions-common';
+import {
+  Stage,
+  HeldVersions,
+  VersionField,
+} from '@promotions/backstage-plugin-promotions-common';
 import {
   fieldChanges,
   fieldId,
   FieldReading,
-  HeldVersions,
   PipelineSnapshot,
-  VersionField,
   WritePlace,
-} from '@promotions/backstage-plugin-promotions-common/engine';
-import { HistoryReader } from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
+import { HistoryReader } from '@promotions/backstage-plugin-promotions-node/internal';
 import { completeWrites } from './completeWrites';
 import { distinctFields, hasValue, pathsOf, withValues } from './fieldValues';
 import { declaredId } from './namedFields';

@@ -1,5 +1,5 @@
-import { StoredDesiredState } from '@promotions/backstage-plugin-promotions-common/engine';
-import { PlannedPush } from '@promotions/backstage-plugin-promotions-node/engine';
+import { StoredDesiredState } from '@promotions/backstage-plugin-promotions-common/internal';
+import { PlannedPush } from '@promotions/backstage-plugin-promotions-node/internal';
 import { stage } from '@promotions/testkit/fixtures';
 import { Mask } from '../secrets/Mask';
 import type { WorkSession } from '../session/session';

@@ -1,21 +1,25 @@
-import { Promotion } from '@promotions/backstage-plugin-promotions-common';
 import {
-  findDesiredState,
+  Promotion,
+  VersionField,
+} from '@promotions/backstage-plugin-promotions-common';
+import {
   isRollbackPromotion,
   isSameBranch,
-  placeKey,
   repositoryKey,
   StoredDesiredState,
-  VersionField,
   writeOn,
   WritePlace,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   PlannedMerge,
   PlannedPush,
   PlannedUpdate,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { isDeepStrictEqual } from 'node:util';
+import {
+  findDesiredState,
+  placeKey,
+} from '../../planner/pass/state/desiredStates';
 import { Store } from '../../database/Store';
 import { WritingStep } from '../../database/promotions/versionFields';
 import { Work } from '../../engine/work/work';

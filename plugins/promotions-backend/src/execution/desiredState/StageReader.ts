@@ -4,20 +4,20 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   FieldReading,
-  findDesiredState,
   PipelineSnapshot,
   requireFreight,
   versionsHeld,
   WritePlace,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { CommitHistory } from '@promotions/backstage-plugin-promotions-node';
 import {
   HistoryReader,
   RepositoryFiles,
   RepositoryQuery,
   WithFiles,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { isDeepStrictEqual } from 'node:util';
+import { findDesiredState } from '../../planner/pass/state/desiredStates';
 import { WritingStep } from '../../database/promotions/versionFields';
 import {
   EngineSnapshot,

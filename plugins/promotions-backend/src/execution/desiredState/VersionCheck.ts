@@ -5,14 +5,14 @@ import {
 import {
   imagesIn,
   isRollbackPromotion,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { TerminalError } from '@promotions/backstage-plugin-promotions-node';
 import {
   CommitReader,
   PlannedMerge,
   PlannedPush,
   PlannedUpdate,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { posix } from 'node:path';
 import { messageOf } from '../../lib/messageOf';
 import type { WorkSession } from '../session/session';

@@ -1,5 +1,5 @@
-import { ABORTED_BY_PAUSE } from '@promotions/backstage-plugin-promotions-common/engine';
-import { HistoryReader } from '@promotions/backstage-plugin-promotions-node/engine';
+import { ABORTED_BY_PAUSE } from '@promotions/backstage-plugin-promotions-common/internal';
+import { HistoryReader } from '@promotions/backstage-plugin-promotions-node/internal';
 import { ADOPTION_PREFIX } from '../../database/promotions/versionFields';
 import { Store } from '../../database/Store';
 

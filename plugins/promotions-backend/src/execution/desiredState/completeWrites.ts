@@ -1,4 +1,4 @@
-import { HistoryReader } from '@promotions/backstage-plugin-promotions-node/engine';
+import { HistoryReader } from '@promotions/backstage-plugin-promotions-node/internal';
 import { distinctFields } from './fieldValues';
 import type { KnownPlace } from './PlaceReader';
 import { PushedRange, recordWrite, WrittenValues } from './recordWrite';

@@ -2,14 +2,14 @@ import {
   Stage,
   StepDefinition,
   StepVersionField,
+  VersionField,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   DeclarationsOf,
   DeclaredWrite,
   declaredWrites,
   PromotionFacts,
-  VersionField,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { parseKey } from '../steps/files/keyPath';
 import { keyInFormat } from '../steps/formats/formats';
 import { appliesToTarget } from '../appliesToTarget';

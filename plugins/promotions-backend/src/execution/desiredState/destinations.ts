@@ -1,13 +1,15 @@
-import { Stage } from '@promotions/backstage-plugin-promotions-common';
+import {
+  Stage,
+  VersionField,
+} from '@promotions/backstage-plugin-promotions-common';
 import {
   DeclarationsOf,
   GIT_STEP,
   PipelineSnapshot,
-  promotionSteps,
   repositoryKey,
-  VersionField,
   withDescribingSteps,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
+import { promotionSteps } from '../../planner/pass/promotions';
 import { WritingStep } from '../../database/promotions/versionFields';
 import { DeclaredPush, declaredPushes } from './declaredPushes';
 import { distinctFields } from './fieldValues';

@@ -1,4 +1,4 @@
-import { isRecord } from '@promotions/backstage-plugin-promotions-common/engine';
+import { isRecord } from '@promotions/backstage-plugin-promotions-common/internal';
 import { TerminalError } from '@promotions/backstage-plugin-promotions-node';
 import { selectorOf } from '../steps/files/listItems';
 import { recordsIn } from '../steps/kustomize-set-image/imageUses';

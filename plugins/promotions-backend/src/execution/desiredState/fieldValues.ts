@@ -1,13 +1,13 @@
 import {
   fieldId,
   isFileHash,
-  VersionField,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
+import { VersionField } from '@promotions/backstage-plugin-promotions-common';
 import { TerminalError } from '@promotions/backstage-plugin-promotions-node';
 import {
   Cache,
   CommittedFile,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { withPathInErrors } from '../steps/files/errors';
 import { parseKey } from '../steps/files/keyPath';
 import { AS_WRITTEN } from '../steps/files/numbers';

@@ -1,8 +1,6 @@
-import {
-  isRecord,
-  VersionField,
-} from '@promotions/backstage-plugin-promotions-common/engine';
-import { CommittedFile } from '@promotions/backstage-plugin-promotions-node/engine';
+import { isRecord } from '@promotions/backstage-plugin-promotions-common/internal';
+import { VersionField } from '@promotions/backstage-plugin-promotions-common';
+import { CommittedFile } from '@promotions/backstage-plugin-promotions-node/internal';
 import { documentsOf, linesOf, MAX_VALUE_LENGTH, WORD } from './fieldValues';
 
 const STRUCTURED = /\.(ya?ml|json)$|(^|\/)Kustomization$/;

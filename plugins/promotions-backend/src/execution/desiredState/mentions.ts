@@ -1,11 +1,11 @@
 import {
   parseReference,
   withJoinedDigests,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   CommitReader,
   PlannedPush,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { posix } from 'node:path';
 import { WORD } from './fieldValues';
 import { FoundValue, valuesIn } from './findReferences';

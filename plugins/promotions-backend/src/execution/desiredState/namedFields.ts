@@ -1,7 +1,5 @@
-import {
-  fieldId,
-  VersionField,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+import { fieldId } from '@promotions/backstage-plugin-promotions-common/internal';
+import { VersionField } from '@promotions/backstage-plugin-promotions-common';
 import { TerminalError } from '@promotions/backstage-plugin-promotions-node';
 import { WrittenField } from '../../database/promotions/versionFields';
 import { selectorOf } from '../steps/files/listItems';

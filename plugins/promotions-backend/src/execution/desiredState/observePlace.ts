@@ -2,13 +2,15 @@ import {
   fieldChanges,
   fieldId,
   isFileHash,
-  OutsideChange,
-  OutsideCommit,
   StoredDesiredState,
+} from '@promotions/backstage-plugin-promotions-common/internal';
+import {
+  OutsideChange,
   VersionField,
-} from '@promotions/backstage-plugin-promotions-common/engine';
-import { LoggedCommit } from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-common';
+import { LoggedCommit } from '@promotions/backstage-plugin-promotions-node/internal';
 import { isDeepStrictEqual } from 'node:util';
+import { OutsideCommit } from '../../planner/pass/state/desiredStates';
 import { hasValue, pathsOf, withValues } from './fieldValues';
 import { PlaceReader, Reading, RecordedWrite } from './PlaceReader';
 import { Write } from './writes';

@@ -4,7 +4,7 @@ import {
   imagesIn,
   versionScorer,
   parseReference,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { Mention, Role, without } from './mentions';
 
 /** A tag in a base manifest, which an overlay replaces. */

@@ -1,4 +1,4 @@
-import { PlannedPush } from '@promotions/backstage-plugin-promotions-node/engine';
+import { PlannedPush } from '@promotions/backstage-plugin-promotions-node/internal';
 import { WrittenField } from '../../database/promotions/versionFields';
 import { messageOf } from '../../lib/messageOf';
 import type { WorkSession } from '../session/session';

@@ -6,7 +6,7 @@ import {
   imagesIn,
   isHarmless,
   SYNC_STEPS,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import type { WorkSession } from '../session/session';
 import { markUnwritten } from './plannedWrite';
 import { VersionCheckError } from './VersionCheck';

@@ -1,10 +1,12 @@
-import { Freight } from '@promotions/backstage-plugin-promotions-common';
+import {
+  Freight,
+  VersionField,
+} from '@promotions/backstage-plugin-promotions-common';
 import {
   fieldId,
   versionScorer,
-  VersionField,
-} from '@promotions/backstage-plugin-promotions-common/engine';
-import { CommitReader } from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
+import { CommitReader } from '@promotions/backstage-plugin-promotions-node/internal';
 import {
   PushRecord,
   WrittenField,

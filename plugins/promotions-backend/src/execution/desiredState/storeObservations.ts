@@ -1,12 +1,14 @@
 import {
-  findDesiredState,
   PipelineSnapshot,
-  placeKey,
   StoredDesiredState,
-  withDesiredState,
   WritePlace,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { isDeepStrictEqual } from 'node:util';
+import {
+  findDesiredState,
+  placeKey,
+  withDesiredState,
+} from '../../planner/pass/state/desiredStates';
 import { changePipeline, PipelineAccess } from '../../engine/changePipeline';
 import { Decide } from '../../engine/planChange';
 import { Observation } from './observePlace';

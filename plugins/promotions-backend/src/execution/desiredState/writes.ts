@@ -1,12 +1,15 @@
-import { Freight, Stage } from '@promotions/backstage-plugin-promotions-common';
+import {
+  Freight,
+  Stage,
+  VersionField,
+} from '@promotions/backstage-plugin-promotions-common';
 import {
   fieldId,
   isSameBranch,
   mainOrigins,
-  VersionField,
   writeOn,
   WritePlace,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { WritingStep } from '../../database/promotions/versionFields';
 import { declaredId, isMovedField } from './namedFields';
 import { WrittenValues } from './recordWrite';

@@ -3,11 +3,11 @@ import {
   AccessProblem,
   isAccessProblem,
   matchingStages,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   Cache,
   estimateBytes,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { hash } from 'node:crypto';
 import { Store } from '../../database/Store';
 import { AccessSubject } from '../../engine/administration/rules';

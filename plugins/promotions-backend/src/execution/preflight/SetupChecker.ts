@@ -3,7 +3,7 @@ import { Stage } from '@promotions/backstage-plugin-promotions-common';
 import {
   resultWithin,
   Cache,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { EngineSnapshot } from '../../engine/changePipeline';
 import { findProblems, PreflightDependencies, Problems } from './findProblems';
 

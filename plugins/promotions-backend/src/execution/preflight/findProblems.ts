@@ -8,7 +8,7 @@ import {
   PipelineSnapshot,
   templateSecrets,
   unknownKind,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   isTerminal,
   StepRunner,

@@ -6,7 +6,7 @@ import {
   formatList,
   matchingStages,
   repositoryKey,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   PushRecord,
   WritingStep,

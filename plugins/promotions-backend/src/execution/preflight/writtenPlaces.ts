@@ -12,7 +12,7 @@ import {
   pathSegments,
   placesNamed,
   repositoryKey,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { posix } from 'node:path';
 import { AccessSubject } from '../../engine/administration/rules';
 import { stagesOf } from '../../outbound';

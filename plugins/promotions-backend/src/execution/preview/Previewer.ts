@@ -7,20 +7,20 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   GIT_STEP,
-  classifyRequest,
   decideTogether,
   toGoal,
   toRollback,
-  endStep,
   continuesOnError,
   hasEnded,
-  newPromotion,
   stepName,
   ENGINE_ACTOR,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { isTerminal } from '@promotions/backstage-plugin-promotions-node';
 import pLimit from 'p-limit';
 import { ulid } from 'ulid';
+import { classifyRequest } from '../../planner/pass/rollback/classifyRequest';
+import { endStep } from '../../planner/steps/transitions';
+import { newPromotion } from '../../planner/pass/promotions';
 import { Actor } from '../../engine/callers';
 import {
   PipelineAccess,

@@ -1,13 +1,13 @@
 import {
   Preview,
   StepRecord,
+  StepDeclarations,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   formatList,
   GIT_STEP,
-  StepDeclarations,
   stepName,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   isTerminal,
   safePath,
@@ -18,7 +18,7 @@ import {
 import {
   CommittedFile,
   openTextFile,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { hash } from 'node:crypto';
 import { existsSync, statSync } from 'node:fs';
 import { posix } from 'node:path';

@@ -1,5 +1,5 @@
 import { createMockDirectory } from '@backstage/backend-test-utils';
-import { toConditionWatch } from '@promotions/backstage-plugin-promotions-common/engine';
+import { toConditionWatch } from '@promotions/backstage-plugin-promotions-common/internal';
 import { StepResult } from '@promotions/backstage-plugin-promotions-node';
 import { Bench } from '../worker/__testUtils__/bench';
 import { StepSpec } from '../worker/__testUtils__/work';

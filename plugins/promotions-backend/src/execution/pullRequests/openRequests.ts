@@ -1,11 +1,10 @@
 import { StepRecord } from '@promotions/backstage-plugin-promotions-common';
+import { stepLimits } from '@promotions/backstage-plugin-promotions-common/internal';
+import { endAttempt, endStep } from '../../planner/steps/transitions';
 import {
-  endAttempt,
-  endStep,
   pointlessWaits,
   skippableWaits,
-  stepLimits,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '../../planner/steps/openRequests';
 import { haltOf } from '../halt';
 import { saveAll, WorkSession } from '../session/session';
 import { runOrRetryStep } from '../retries/runOrRetryStep';

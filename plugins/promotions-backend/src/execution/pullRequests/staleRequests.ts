@@ -2,11 +2,9 @@ import {
   ConditionWatch,
   StepRecord,
 } from '@promotions/backstage-plugin-promotions-common';
-import {
-  setName,
-  targetsLeftOpen,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+import { setName } from '@promotions/backstage-plugin-promotions-common/internal';
 import { isDeepStrictEqual } from 'node:util';
+import { targetsLeftOpen } from '../../planner/steps/openRequests';
 import { Store } from '../../database/Store';
 import { keyOf } from '../../database/conditions/stageWatches';
 import { hasResolved } from '../../engine/healthChecks';

@@ -1,5 +1,5 @@
 import { createMockDirectory } from '@backstage/backend-test-utils';
-import { ENGINE_ACTOR } from '@promotions/backstage-plugin-promotions-common/engine';
+import { ENGINE_ACTOR } from '@promotions/backstage-plugin-promotions-common/internal';
 import { Withdrawal } from '@promotions/backstage-plugin-promotions-node';
 import { Bench } from '../worker/__testUtils__/bench';
 import { StepSpec } from '../worker/__testUtils__/work';

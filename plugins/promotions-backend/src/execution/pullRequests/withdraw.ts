@@ -6,7 +6,7 @@ import {
   backoffDelay,
   targetPhases,
   writesOf,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   ForgeBusyError,
   isTerminal,

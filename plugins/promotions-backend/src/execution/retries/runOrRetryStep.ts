@@ -1,19 +1,21 @@
 import { StepRecord } from '@promotions/backstage-plugin-promotions-common';
 import {
-  abortDeadline,
-  endAttempt,
   ExpressionError,
-  isTimedOut,
-  startAttempt,
   StepLimits,
   stepLimits,
-  timeOut,
   timesOutAt,
   whyAbandoned,
-  whyTargetIsAwaited,
-  withWait,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { StepRunner } from '@promotions/backstage-plugin-promotions-node';
+import { abortDeadline } from '../../planner/steps/abortSteps';
+import {
+  endAttempt,
+  isTimedOut,
+  startAttempt,
+  timeOut,
+  withWait,
+} from '../../planner/steps/transitions';
+import { whyTargetIsAwaited } from '../../planner/steps/openRequests';
 import { recordCommittedFiles } from '../changes/recordCommittedFiles';
 import { logResult } from './logResult';
 import {

@@ -1,6 +1,6 @@
 import { mockServices } from '@backstage/backend-test-utils';
 import { StageDocument } from '@promotions/backstage-plugin-promotions-common';
-import { explainStage } from '@promotions/backstage-plugin-promotions-common/engine';
+import { explainStage } from '@promotions/backstage-plugin-promotions-common/internal';
 import { describeAnyDatabase } from '@promotions/testkit/databases';
 import {
   ADA,

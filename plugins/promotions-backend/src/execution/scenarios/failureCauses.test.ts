@@ -1,4 +1,4 @@
-import { findingsOf } from '@promotions/backstage-plugin-promotions-common/engine';
+import { findingsOf } from '@promotions/backstage-plugin-promotions-common/internal';
 import { describeAnyDatabase } from '@promotions/testkit/databases';
 import {
   boardStages,

@@ -4,10 +4,9 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   adviceOf,
-  claimCheck,
   explainStage,
   findingsOf,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { StepResult } from '@promotions/backstage-plugin-promotions-node';
 import { describeAnyDatabase } from '@promotions/testkit/databases';
 import {
@@ -22,6 +21,7 @@ import {
   until,
 } from '@promotions/testkit/engine';
 import { goodDocument } from '@promotions/testkit/fixtures';
+import { claimCheck } from '../../planner/pass/checks';
 import { downTo } from '../../database/__testUtils__/migrations';
 import { migrate } from '../../database/migrations/migrate';
 import { changePipeline } from '../../engine/changePipeline';

@@ -5,7 +5,7 @@ import {
   sealedOutputOf,
   stepName,
   withoutSealedOutput,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   createCipheriv,
   createDecipheriv,

@@ -5,7 +5,7 @@ import {
   StepRunner,
   TerminalError,
 } from '@promotions/backstage-plugin-promotions-node';
-import { withLinkTargets } from '@promotions/backstage-plugin-promotions-node/engine';
+import { withLinkTargets } from '@promotions/backstage-plugin-promotions-node/internal';
 import { isDeepStrictEqual } from 'node:util';
 import { SecretPaths } from './SecretPaths';
 import { StepSecrets } from './StepSecrets';

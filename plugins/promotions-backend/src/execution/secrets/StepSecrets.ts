@@ -1,4 +1,4 @@
-import { StepWork } from '@promotions/backstage-plugin-promotions-common/engine';
+import { StepWork } from '@promotions/backstage-plugin-promotions-common/internal';
 import { Mask } from './Mask';
 import { OutputSealer } from './OutputSealer';
 

@@ -1,4 +1,4 @@
-import { pathsOf } from '@promotions/backstage-plugin-promotions-common/engine';
+import { pathsOf } from '@promotions/backstage-plugin-promotions-common/internal';
 import { isDeepStrictEqual } from 'node:util';
 import { isPlainObject } from '../../lib/plainJson';
 import { MASK } from './Mask';

@@ -1,7 +1,8 @@
 import {
   Landing,
   PromotedRevision,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+  PromotionFacts,
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { LoggerService } from '@backstage/backend-plugin-api';
 import {
   ConditionWatch,
@@ -11,10 +12,6 @@ import {
   StepRecord,
   TraceContext,
 } from '@promotions/backstage-plugin-promotions-common';
-import {
-  endStep,
-  PromotionFacts,
-} from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   CommitHistory,
   HealthCheck,
@@ -31,7 +28,8 @@ import {
   TaggedImage,
   TagTarget,
   WakeContext,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
+import { endStep } from '../../planner/steps/transitions';
 import { GrantedSecrets } from '../../outbound';
 import { LogLimits } from '../../database/steps/stepLogs';
 import { TaskProgress } from '../../engine/commands/stageRuns/saveTaskProgress';

@@ -1,5 +1,5 @@
 import { StepRecord } from '@promotions/backstage-plugin-promotions-common';
-import { hasEnded } from '@promotions/backstage-plugin-promotions-common/engine';
+import { hasEnded } from '@promotions/backstage-plugin-promotions-common/internal';
 import { StepRunner } from '@promotions/backstage-plugin-promotions-node';
 import { idempotencyKeyOf } from '../../engine/work/work';
 import { WorkSession } from './session';

@@ -9,14 +9,13 @@ import {
   isRecord,
   isRollbackPromotion,
   LONG_NUMBERS,
-  readsOutput,
   renderForgeText,
   renderTemplate,
   stepOutputs,
   stepVariables,
   StepWork,
   templateScopes,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   StepContext,
   StepRunner,
@@ -25,7 +24,8 @@ import {
   PushContext,
   WakeContext,
   withLinkTargets,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
+import { readsOutput } from '../../planner/steps/secretOutputs';
 import {
   declaredPushes,
   pushesForTarget,

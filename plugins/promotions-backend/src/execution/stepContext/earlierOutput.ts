@@ -6,7 +6,7 @@ import {
   hasPassed,
   withoutSealedOutput,
   isControlFlow,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { Store } from '../../database/Store';
 import { Work } from '../../engine/work/work';
 

@@ -1,5 +1,5 @@
 import { Promotion } from '@promotions/backstage-plugin-promotions-common';
-import { PromotedRevision } from '@promotions/backstage-plugin-promotions-common/engine';
+import { PromotedRevision } from '@promotions/backstage-plugin-promotions-common/internal';
 import { appliesToTarget } from '../appliesToTarget';
 
 type Subject = Pick<Promotion, 'id' | 'stage' | 'freight' | 'rollback'>;

@@ -2,7 +2,7 @@ import {
   CONDITION_TYPE_HELP,
   CONDITION_TYPE_PATTERN,
   REPORTED_CONDITIONS,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   HealthCheck,
   OutsideRevision,

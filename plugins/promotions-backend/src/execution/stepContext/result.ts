@@ -1,13 +1,13 @@
 import {
-  AttemptResult,
   LONG_NUMBERS,
   withoutBackticks,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   isTerminal,
   StepRunner,
 } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
+import { AttemptResult } from '../../planner/steps/transitions';
 import { numberPositions } from '../../lib/longNumbers';
 import { messageOf, shorten } from '../../lib/messageOf';
 import { formatIssues, isPlainObject, toPlainJson } from '../../lib/plainJson';

@@ -1,7 +1,7 @@
 import {
   MAX_TIMER_MS,
   resultWithin,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { Halt, haltOf } from '../halt';
 import { resultOfError } from './result';
 import { ParsedStepResult } from '../ParsedStepResult';

@@ -1,16 +1,17 @@
 import {
-  conditionReadsSecretOutput,
-  decideStart,
   ExpressionError,
-  fieldsWithSecretOutputs,
   fieldsWithSecrets,
   secretFieldRefusal,
-  StartDecision,
   stepSecrets,
   StepWork,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { StepRunner } from '@promotions/backstage-plugin-promotions-node';
 import { createHash } from 'node:crypto';
+import {
+  conditionReadsSecretOutput,
+  fieldsWithSecretOutputs,
+} from '../../planner/steps/secretOutputs';
+import { decideStart, StartDecision } from '../../planner/steps/condition';
 import { RenderError } from '../RenderError';
 import { Mask } from '../secrets/Mask';
 import { WorkSession } from '../session/session';

@@ -1,7 +1,7 @@
 import {
   imagesIn,
   readsDigest,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   StepContext,
   StepRunner,
@@ -10,7 +10,7 @@ import {
 import {
   PlannedPush,
   TaggedImage,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { definitionOf } from '../../engine/work/work';
 import { valuesInDocuments } from '../desiredState/findReferences';
 import { Mention, mentionsIn, Role, scanPush } from '../desiredState/mentions';

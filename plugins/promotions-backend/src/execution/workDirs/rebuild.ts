@@ -1,11 +1,11 @@
 import { StepRecord } from '@promotions/backstage-plugin-promotions-common';
 import {
-  AttemptResult,
   backoffDelay,
   stepName,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { StepRunner } from '@promotions/backstage-plugin-promotions-node';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { AttemptResult } from '../../planner/steps/transitions';
 import { messageOf } from '../../lib/messageOf';
 import { runAttempt } from '../stepContext/runAttempt';
 import { renderConfig, runStep } from '../stepContext/context';

@@ -1,10 +1,7 @@
 import { StepRecord } from '@promotions/backstage-plugin-promotions-common';
-import {
-  resetStep,
-  endStep,
-  stepName,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+import { stepName } from '@promotions/backstage-plugin-promotions-common/internal';
 import { StepRevision } from '@promotions/backstage-plugin-promotions-node';
+import { resetStep, endStep } from '../../planner/steps/transitions';
 import { WorkSession, save, saveAll } from '../session/session';
 import { idempotencyKeyOf } from '../../engine/work/work';
 import { stepsToRerun } from '../session/stepsToRerun';

@@ -1,7 +1,7 @@
 import {
   ENGINE_ACTOR,
   predatesPause,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { randomUUID } from 'node:crypto';
 import { ulid } from 'ulid';
 import {

@@ -1,13 +1,13 @@
+import { formatDuration } from '@promotions/backstage-plugin-promotions-common';
+import { hasEnded } from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   ABORT_STEPS_TIMEOUT_MS,
   abortDeadline,
   abortedAt,
-  endStep,
-  formatDuration,
-  hasEnded,
   stepsAfterAbort,
   stepsToAbort,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '../../planner/steps/abortSteps';
+import { endStep } from '../../planner/steps/transitions';
 import { nameOf } from '../../engine/work/work';
 import { withdrawOpenEffects } from './finish';
 import { saveAll, WorkSession } from '../session/session';

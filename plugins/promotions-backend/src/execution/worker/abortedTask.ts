@@ -1,4 +1,4 @@
-import { isUnfinished } from '@promotions/backstage-plugin-promotions-common/engine';
+import { isUnfinished } from '@promotions/backstage-plugin-promotions-common/internal';
 import { Store, TaskLease } from '../../database/Store';
 import { describeWithdrawal } from './finish';
 import { createSession, WorkHost } from '../session/session';

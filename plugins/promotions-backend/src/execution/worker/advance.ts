@@ -1,4 +1,4 @@
-import { nextStepAction } from '@promotions/backstage-plugin-promotions-common/engine';
+import { nextStepAction } from '@promotions/backstage-plugin-promotions-common/internal';
 import { applyAbort, prepareAbortSteps } from './abort';
 import { awaitRules } from './awaitRules';
 import { finish, SessionResult } from './finish';

@@ -3,7 +3,7 @@ import {
   isHarmless,
   PIPELINE_ARCHIVED,
   STEPS_THAT_WAIT_FOR_MERGE,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { definitionOf } from '../../engine/work/work';
 import { save, WorkSession } from '../session/session';
 

@@ -1,6 +1,6 @@
 import { JsonObject } from '@backstage/types';
 import { StepRecord } from '@promotions/backstage-plugin-promotions-common';
-import { desiredStateAfter } from '@promotions/backstage-plugin-promotions-common/engine';
+import { desiredStateAfter } from '@promotions/backstage-plugin-promotions-common/internal';
 import { httpRunner } from '../steps/http/http';
 
 type Step = Pick<StepRecord, 'uses'> &

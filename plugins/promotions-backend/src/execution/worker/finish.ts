@@ -4,7 +4,6 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   ABORTED_BY_PAUSE,
-  abortedBy,
   continuesOnError,
   desiredStateAfter,
   ENGINE_ACTOR,
@@ -12,12 +11,13 @@ import {
   formatList,
   promotionPhase,
   stepCause,
-  stepsAfterAbort,
   supersededBy,
   targetPhases,
-  targetsLeftOpen,
-} from '@promotions/backstage-plugin-promotions-common/engine';
-import { EngineWithdrawal } from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
+import { EngineWithdrawal } from '@promotions/backstage-plugin-promotions-node/internal';
+import { abortedBy } from '../../planner/steps/abort';
+import { stepsAfterAbort } from '../../planner/steps/abortSteps';
+import { targetsLeftOpen } from '../../planner/steps/openRequests';
 import { messageOf } from '../../lib/messageOf';
 import { haltOf } from '../halt';
 import { WorkSession, WorkEnd } from '../session/session';

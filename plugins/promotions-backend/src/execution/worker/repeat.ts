@@ -1,8 +1,8 @@
 import {
   addMeasurement,
   measurementOf,
-  resetStep,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '../../planner/steps/measurements';
+import { resetStep } from '../../planner/steps/transitions';
 import { Work } from '../../engine/work/work';
 import { saveAll, WorkEnd, WorkSession } from '../session/session';
 

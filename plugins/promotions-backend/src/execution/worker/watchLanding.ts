@@ -3,7 +3,7 @@ import {
   awaitsUser,
   CONTROLLER_STEPS,
   findLanding,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { Registry } from '../../engine/registry';
 import { Work } from '../../engine/work/work';
 

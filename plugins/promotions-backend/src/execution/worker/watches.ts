@@ -3,7 +3,7 @@ import {
   DocumentReach,
   Stage,
 } from '@promotions/backstage-plugin-promotions-common';
-import { toConditionWatch } from '@promotions/backstage-plugin-promotions-common/engine';
+import { toConditionWatch } from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   ConditionSource,
   HealthCheck,

@@ -11,8 +11,8 @@ import {
   isRollbackPromotion,
   StoredDesiredState,
   writesOf,
-} from '@promotions/backstage-plugin-promotions-common/engine';
-import { Cache } from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
+import { Cache } from '@promotions/backstage-plugin-promotions-node/internal';
 import { Outbounds } from '../../outbound';
 import { ownWrites } from '../../database/changeLog/writes';
 import { Environments } from '../../outbound/environments/Environments';

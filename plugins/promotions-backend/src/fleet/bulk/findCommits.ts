@@ -3,18 +3,18 @@ import {
   CommitQuery,
   Page,
   Stage,
+  apiLimits,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
-  apiLimits,
   fleetEnvironment,
   isControlFlow,
   overwrittenFreight,
   readVersionFacts,
   toServingView,
   versionIn,
-  VersionSearch,
   versionsIn,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
+import { VersionSearch } from '../../planner/versions/search/VersionSearch';
 import { CommitStore, FoundCommit } from '../../database/versions/CommitStore';
 import {
   readSnapshot,

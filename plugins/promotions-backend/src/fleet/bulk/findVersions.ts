@@ -13,8 +13,8 @@ import {
   isRunOf,
   readServing,
   readVersionFacts,
-  VersionSearch,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
+import { VersionSearch } from '../../planner/versions/search/VersionSearch';
 import { Caller } from '../../permissions/Caller';
 import { StoredVersions } from '../../database/pipelines/versionRecords';
 import { Store } from '../../database/Store';

@@ -13,8 +13,8 @@ import {
   isControlFlow,
   isOpen,
   mayNotEnter,
-  VersionSearch,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
+import { VersionSearch } from '../../planner/versions/search/VersionSearch';
 import {
   PipelineAccess,
   readSnapshotIfDeclared,

@@ -16,13 +16,13 @@ import {
   memberDecisions,
   objectionsTo,
   replacedIn,
-  rollbackOffer,
   setName,
   setNameIn,
   stageFailures,
   suggestFreight,
   versionsIn,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
+import { rollbackOffer } from '../../planner/pass/rollback/wayBack';
 import { inFlightConflict } from '../../engine/commands/preconditions';
 import { findOpenPromotion } from '../../engine/commands/promotions/existingPromotion';
 

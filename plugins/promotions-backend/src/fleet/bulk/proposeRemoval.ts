@@ -6,9 +6,9 @@ import {
   readGiven,
   readServing,
   readVersionFacts,
-  suggestRollback,
   versionIn,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
+import { suggestRollback } from '../../planner/pass/rollback/suggestRollback';
 import {
   freightOfPromotions,
   promotion,

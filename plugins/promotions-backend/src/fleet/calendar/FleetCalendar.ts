@@ -5,7 +5,7 @@ import {
 import {
   dateIn,
   daysOfMonth,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { PipelineAccess } from '../../engine/changePipeline';
 import { Caller } from '../../permissions/Caller';
 import { CalendarStore } from '../../database/calendar/CalendarStore';

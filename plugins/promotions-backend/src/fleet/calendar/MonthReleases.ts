@@ -2,10 +2,8 @@ import {
   CalendarDay,
   freightVersion,
 } from '@promotions/backstage-plugin-promotions-common';
-import {
-  Span,
-  waitsUntil,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+import { Span } from '@promotions/backstage-plugin-promotions-common/internal';
+import { waitsUntil } from '../../planner/pass/starts';
 import { Environments } from '../../outbound/environments/Environments';
 import { CalendarStore } from '../../database/calendar/CalendarStore';
 import { toIso } from '../../database/sql/rows';

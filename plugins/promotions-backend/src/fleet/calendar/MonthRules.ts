@@ -10,7 +10,7 @@ import {
   openSpans,
   RuledStage,
   Span,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { DatedFreeze } from '../../database/administration/pastFreezes';
 import { toIso } from '../../database/sql/rows';
 import { mapInSlices, runInSlices } from '../../lib/timeSlices';

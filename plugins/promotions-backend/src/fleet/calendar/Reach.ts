@@ -2,7 +2,7 @@ import { RuleReach } from '@promotions/backstage-plugin-promotions-common';
 import {
   fleetEnvironment,
   RuledStage,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { ScopedPipeline } from '../scope';
 
 /**

@@ -12,7 +12,7 @@ import {
   StageRules,
   windowWarnings,
   withFormerNames,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   environmentsNamedBy,
   ruleWithCurrentNames,

@@ -2,7 +2,7 @@ import { Policy } from '@promotions/backstage-plugin-promotions-common';
 import {
   formatList,
   StageRules,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 
 const LABELS = { autoPromotion: 'promotion', autoRollback: 'rollback' };
 

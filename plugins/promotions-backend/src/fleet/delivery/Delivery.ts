@@ -14,7 +14,7 @@ import {
   deliveryRange,
   emptyTally,
   periodsOf,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '../../planner/delivery/figures';
 import { Caller } from '../../permissions/Caller';
 import {
   DeploymentStore,

@@ -1,7 +1,4 @@
-import {
-  addTally,
-  emptyTally,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+import { addTally, emptyTally } from '../../planner/delivery/figures';
 import { StageTally } from '../../database/delivery/DeploymentStore';
 
 /**

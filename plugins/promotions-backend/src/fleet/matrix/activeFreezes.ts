@@ -2,7 +2,7 @@ import {
   Freeze,
   MatrixStage,
 } from '@promotions/backstage-plugin-promotions-common';
-import { windowStatus } from '@promotions/backstage-plugin-promotions-common/engine';
+import { windowStatus } from '@promotions/backstage-plugin-promotions-common/internal';
 
 /** Freezes that block promotions now, by ID. The one that ends last is first. */
 export type ActiveFreezes = Map<string, NonNullable<MatrixStage['freeze']>>;

@@ -1,5 +1,5 @@
 import { MatrixColumn } from '@promotions/backstage-plugin-promotions-common';
-import { fleetEnvironment } from '@promotions/backstage-plugin-promotions-common/engine';
+import { fleetEnvironment } from '@promotions/backstage-plugin-promotions-common/internal';
 import { Environments } from '../../outbound/environments/Environments';
 import { ScopedPipeline } from '../scope';
 

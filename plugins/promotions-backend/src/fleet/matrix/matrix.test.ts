@@ -3,11 +3,8 @@ import {
   promotionCreatePermission,
   stageReadPermission,
 } from '@promotions/backstage-plugin-promotions-common';
-import { withWithdrawal } from '@promotions/backstage-plugin-promotions-common/engine';
 import { describeEachDatabase } from '@promotions/testkit/databases';
 import { aFreeze, until as waitUntil } from '@promotions/testkit/engine';
-import { ProjectionStore } from '../../database/fleet/ProjectionStore';
-import { changePipeline } from '../../engine/changePipeline';
 import { pipeline } from '@promotions/testkit/fixtures';
 import {
   ADA,
@@ -15,6 +12,9 @@ import {
   openApprovalGate,
   declared,
 } from '@promotions/testkit/api';
+import { withWithdrawal } from '../../planner/pass/state/freight';
+import { ProjectionStore } from '../../database/fleet/ProjectionStore';
+import { changePipeline } from '../../engine/changePipeline';
 import {
   createPromotionsPipelineConditionalDecision,
   createPromotionsStageConditionalDecision,

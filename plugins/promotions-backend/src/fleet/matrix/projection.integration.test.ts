@@ -5,7 +5,7 @@ import {
 import {
   findingsOf,
   stageState,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   describeEachDatabase,
   describePostgres,

@@ -9,7 +9,7 @@ import {
   MatrixState,
   matrixStatesOf,
   pipelineStatesOf,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { Caller } from '../../permissions/Caller';
 import { FacetFilter } from '../../database/fleet/FleetStore';
 import { fromCursor, SortKey, toPage } from '../../database/sql/paging';

@@ -5,7 +5,7 @@ import {
   promotionCreatePermission,
   STAGE_STATUSES,
 } from '@promotions/backstage-plugin-promotions-common';
-import { fleetEnvironment } from '@promotions/backstage-plugin-promotions-common/engine';
+import { fleetEnvironment } from '@promotions/backstage-plugin-promotions-common/internal';
 import { Caller } from '../../permissions/Caller';
 import { FleetStage } from '../../database/fleet/types';
 import { ScopedPipeline } from '../scope';

@@ -12,7 +12,7 @@ import {
   RuledStage,
   rulesForEntity,
   StageRules,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { isDeepStrictEqual } from 'node:util';
 import { CalendarStore } from '../../database/calendar/CalendarStore';
 import {

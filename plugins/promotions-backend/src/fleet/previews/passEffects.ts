@@ -3,13 +3,13 @@ import {
   Promotion,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
-  isAutomatic,
   isRollbackPromotion,
   snapshotIndex,
   supersededBy,
   versionsIn,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { isDeepStrictEqual } from 'node:util';
+import { isAutomatic } from '../../planner/pass/watched';
 import {
   changePipeline,
   EngineSnapshot,

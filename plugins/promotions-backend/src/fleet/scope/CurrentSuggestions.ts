@@ -1,5 +1,5 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
-import { Cache } from '@promotions/backstage-plugin-promotions-node/engine';
+import { Cache } from '@promotions/backstage-plugin-promotions-node/internal';
 import { FleetStore } from '../../database/fleet/FleetStore';
 import { FleetStage } from '../../database/fleet/types';
 import {

@@ -1,4 +1,4 @@
-import { fleetEnvironment } from '@promotions/backstage-plugin-promotions-common/engine';
+import { fleetEnvironment } from '@promotions/backstage-plugin-promotions-common/internal';
 import { Caller } from '../../permissions/Caller';
 import { FleetStore, Restriction } from '../../database/fleet/FleetStore';
 import {

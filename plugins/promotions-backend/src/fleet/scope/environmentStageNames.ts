@@ -1,4 +1,4 @@
-import { RuledStage } from '@promotions/backstage-plugin-promotions-common/engine';
+import { RuledStage } from '@promotions/backstage-plugin-promotions-common/internal';
 
 /**
  * Returns the names of these environments and of their stages. The matrix shows

@@ -3,7 +3,7 @@ import {
   fleetEnvironment,
   matrixStatesOf,
   pipelineStatesOf,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { Facet, FacetValue, FleetPipeline } from '../../database/fleet/types';
 import { withBehind } from './behind';
 

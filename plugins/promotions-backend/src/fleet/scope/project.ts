@@ -6,7 +6,6 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   PipelineSnapshot,
-  draftFindings,
   heldName,
   holdsExactly,
   isLiveRequest,
@@ -14,10 +13,11 @@ import {
   needsListing,
   rolledBackBy,
   rulesForEntity,
-  stageFacts,
   toServingView,
   unpromotedInGit,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
+import { draftFindings } from '../../planner/findings/stageFindings';
+import { stageFacts } from '../../planner/findings/collectFacts';
 import { documentErrorsText } from '../../integrations/notifications/texts';
 import { Environments } from '../../outbound/environments/Environments';
 import { partOfRefs } from '../../permissions/CallerRelations';

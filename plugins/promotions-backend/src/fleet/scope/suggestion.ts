@@ -3,9 +3,9 @@ import {
   Decision,
   Requirement,
   Stage,
+  compareFreight,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
-  compareFreight,
   PipelineSnapshot,
   createDecider,
   isOpen,
@@ -13,7 +13,7 @@ import {
   snapshotIndex,
   suggestFreight,
   takesPromotions,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { FleetStage } from '../../database/fleet/types';
 
 export type ProjectedSuggestion = Pick<

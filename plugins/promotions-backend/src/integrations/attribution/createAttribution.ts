@@ -7,7 +7,7 @@ import {
 import {
   declaredOrigin,
   originKey,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { Writer } from '../../database/promotions/writers';
 import { Store } from '../../database/Store';
 import { QueryContext } from '../sources/querySource';

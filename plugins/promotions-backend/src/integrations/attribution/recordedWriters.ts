@@ -3,7 +3,7 @@ import {
   isPublished,
   repositoryKey,
   writesOf,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { FoundRevision } from '@promotions/backstage-plugin-promotions-node';
 import { PublishingStep } from '../../database/promotions/writers';
 import { Store } from '../../database/Store';

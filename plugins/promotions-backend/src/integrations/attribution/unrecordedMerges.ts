@@ -1,7 +1,7 @@
 import {
   GIT_STEP,
   PipelineSnapshot,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { Store } from '../../database/Store';
 import { stagesOf } from '../../outbound';
 import { QueryContext, querySource } from '../sources/querySource';

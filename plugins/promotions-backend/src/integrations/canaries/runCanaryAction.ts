@@ -4,19 +4,21 @@ import {
   ServiceUnavailableError,
 } from '@backstage/errors';
 import {
-  appendTimeline,
   BoardCanary,
-  CanaryAction,
   CanaryActionRequest,
+} from '@promotions/backstage-plugin-promotions-common';
+import {
+  CanaryAction,
   canaryPosition,
   findLatestRelease,
   fleetEnvironment,
   freightVersions,
-  listBoardCanaries,
   readStageRecords,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { isTerminal } from '@promotions/backstage-plugin-promotions-node';
-import { CanaryActions } from '@promotions/backstage-plugin-promotions-node/engine';
+import { CanaryActions } from '@promotions/backstage-plugin-promotions-node/internal';
+import { appendTimeline } from '../../planner/pass/state/appended';
+import { listBoardCanaries } from '../../planner/pass/canaries';
 import { Actor } from '../../engine/callers';
 import {
   changePipeline,

@@ -2,10 +2,12 @@ import { ConflictError, InputError } from '@backstage/errors';
 import {
   BoardCanary,
   CanaryActionRequest,
+} from '@promotions/backstage-plugin-promotions-common';
+import {
   describeCanary,
   hasCanaryDetails,
   isStoppable,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 
 const VERBS = {
   continue: 'continued',

@@ -5,14 +5,16 @@ import {
   ChangeQuery,
   ChangeWriter,
   desiredStatesOf,
-  listChangesToRead,
   outsideLikeness,
-  repositoryLinks,
-  withChangeReading,
-} from '@promotions/backstage-plugin-promotions-common/engine';
-import { HistoryReader } from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
+import { repositoryLinks } from '@promotions/backstage-plugin-promotions-common';
+import { HistoryReader } from '@promotions/backstage-plugin-promotions-node/internal';
 import { posix } from 'node:path';
 import pLimit from 'p-limit';
+import {
+  listChangesToRead,
+  withChangeReading,
+} from '../../planner/pass/changeReadings';
 import {
   changePipeline,
   EngineSnapshot,

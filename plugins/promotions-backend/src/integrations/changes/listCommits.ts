@@ -1,11 +1,11 @@
 import {
   ChangeQuery,
   CLOCK_SKEW_MS,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   HistoryReader,
   LoggedCommit,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { readKustomizations } from './manifests';
 
 const MAX_COMMITS = 10;

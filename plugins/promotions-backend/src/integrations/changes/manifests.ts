@@ -2,8 +2,8 @@ import {
   fullImageName,
   isRecord,
   splitImage,
-} from '@promotions/backstage-plugin-promotions-common/engine';
-import { HistoryReader } from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
+import { HistoryReader } from '@promotions/backstage-plugin-promotions-node/internal';
 import { posix } from 'node:path';
 import { parseAllDocuments } from 'yaml';
 

@@ -5,7 +5,7 @@ import {
   isTerminal,
 } from '@promotions/backstage-plugin-promotions-node';
 import pLimit from 'p-limit';
-import { resultWithin } from '@promotions/backstage-plugin-promotions-node/engine';
+import { resultWithin } from '@promotions/backstage-plugin-promotions-node/internal';
 import { Outbounds, stagesOf } from '../../outbound';
 import { withTimeout } from '../../lib/timeout';
 import { messageOf } from '../../lib/messageOf';

@@ -11,7 +11,7 @@ import {
 import {
   changeRequestsOf,
   repositoryKey,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { Comparison } from './Comparer';
 
 /** Two versions of one artifact. `before` is unset if the stage has none. */

@@ -9,7 +9,7 @@ import {
   readGiven,
   replacedVersion,
   snapshotIndex,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { PipelineAccess, readSnapshot } from '../../engine/changePipeline';
 import { findFreight, findStage } from '../../engine/lookup';
 import {

@@ -5,7 +5,7 @@ import {
 import {
   declaredOrigin,
   repositoryKey,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   CommitStore,
   IndexedCommit,

@@ -3,11 +3,11 @@ import {
   FreightChanges,
   PromotionChanges,
 } from '@promotions/backstage-plugin-promotions-common';
+import { GIT_STEP } from '@promotions/backstage-plugin-promotions-common/internal';
 import { readSnapshot } from '../../engine/changePipeline';
 import { replacedBy } from '../../engine/queries/replacedBy';
 import { hasCommitList } from './artifactChanges';
 import { ChangesAccess, changesBetween } from './freightChanges';
-import { GIT_STEP } from '@promotions/backstage-plugin-promotions-common/engine';
 
 /**
  * Returns the commits and file diffs of a promotion, and stores the commits

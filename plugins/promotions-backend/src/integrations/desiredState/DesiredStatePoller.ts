@@ -2,11 +2,11 @@ import { LoggerService } from '@backstage/backend-plugin-api';
 import { Pipeline } from '@promotions/backstage-plugin-promotions-common';
 import {
   PipelineSnapshot,
-  placeKey,
   repositoryKey,
-} from '@promotions/backstage-plugin-promotions-common/engine';
-import { Cache } from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
+import { Cache } from '@promotions/backstage-plugin-promotions-node/internal';
 import pLimit, { LimitFunction } from 'p-limit';
+import { placeKey } from '../../planner/pass/state/desiredStates';
 import { Store } from '../../database/Store';
 import { DesiredStateObserver } from '../../execution/desiredState/DesiredStateObserver';
 import { hasVersionInGit } from '../../execution/desiredState/destinations';

@@ -1,8 +1,8 @@
-import { StoredDesiredState } from '@promotions/backstage-plugin-promotions-common/engine';
+import { StoredDesiredState } from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   HistoryReader,
   LoggedCommit,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import {
   haveSameValues,
   pathsOf,

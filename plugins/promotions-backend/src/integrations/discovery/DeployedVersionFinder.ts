@@ -11,8 +11,8 @@ import {
   PipelineSnapshot,
   targetStatesOf,
   versionScorer,
-} from '@promotions/backstage-plugin-promotions-common/engine';
-import { Cache } from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
+import { Cache } from '@promotions/backstage-plugin-promotions-node/internal';
 import { createEarlierFreight } from '../../engine/commands/freight/createFreight';
 import { stagesOf } from '../../outbound';
 import { meetsCriteria } from './criteria';

@@ -2,10 +2,12 @@ import {
   declaredOrigin,
   includesArtifact,
   PipelineSnapshot,
+} from '@promotions/backstage-plugin-promotions-common/internal';
+import { Cache } from '@promotions/backstage-plugin-promotions-node/internal';
+import {
   scheduleArtifactLookups,
   ScheduledLookup,
-} from '@promotions/backstage-plugin-promotions-common/engine';
-import { Cache } from '@promotions/backstage-plugin-promotions-node/engine';
+} from '../../planner/pass/artifactLookups';
 import { recordLookups } from '../../engine/commands/freight/missingArtifacts';
 import { DiscoveryContext } from './pollSubscription';
 import { resolveArtifacts } from './resolveArtifacts';

@@ -7,7 +7,7 @@ import {
   artifactsContext,
   evaluateExpression,
   formatList,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { withBuiltFrom } from './sourceCommits';
 import { PollResult } from './pollSubscription';
 import { identity, offeredLike } from './tracking';

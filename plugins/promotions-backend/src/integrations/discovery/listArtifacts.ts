@@ -2,7 +2,7 @@ import { Artifact } from '@promotions/backstage-plugin-promotions-common';
 import {
   operations,
   withoutScheme,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { readSnapshot } from '../../engine/changePipeline';
 import { findOrigin } from '../../engine/commands/freight/createFreight';
 import { stagesOf } from '../../outbound';

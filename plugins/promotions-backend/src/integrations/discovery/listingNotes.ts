@@ -5,7 +5,7 @@ import {
 import {
   formatList,
   readVersion,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { TrackedArtifact } from '../../database/Store';
 import { identity } from './tracking';
 

@@ -2,11 +2,11 @@ import { Artifact } from '@promotions/backstage-plugin-promotions-common';
 import {
   deploysCommits,
   withoutScheme,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   abortable,
   TagLookup,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { LookupResults } from '../../engine/commands/freight/missingArtifacts';
 import { DiscoveringPipeline, DiscoveryContext } from './pollSubscription';
 import { queryRegistry, RegistryTools } from './queryRegistry';

@@ -4,12 +4,12 @@ import {
   Origin,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
-  appendTimeline,
-  changeFreight,
   declaredOrigin,
   imagesIn,
   PipelineSnapshot,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
+import { appendTimeline } from '../../planner/pass/state/appended';
+import { changeFreight } from '../../planner/pass/state/freight';
 import {
   DiscoveringPipeline,
   DiscoveryContext,

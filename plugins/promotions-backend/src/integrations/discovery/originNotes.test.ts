@@ -1,4 +1,4 @@
-import { HostError } from '@promotions/backstage-plugin-promotions-node/engine';
+import { HostError } from '@promotions/backstage-plugin-promotions-node/internal';
 import { describeAnyDatabase } from '@promotions/testkit/databases';
 import { readSnapshot } from '../../engine/changePipeline';
 import { setUp } from './__testUtils__/setUp';

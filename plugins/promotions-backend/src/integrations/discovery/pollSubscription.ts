@@ -4,10 +4,9 @@ import {
   Origin,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
-  originOrder,
   PipelineSnapshot,
   withoutBackticks,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   CommitHistory,
   Discovery,
@@ -16,7 +15,8 @@ import {
 import {
   diagnoseFailure,
   hostFailureOf,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
+import { originOrder } from '../../planner/versions/placement';
 import { SubscriptionState, TrackedArtifact } from '../../database/Store';
 import { PipelineAccess } from '../../engine/changePipeline';
 import { Mask } from '../../execution/secrets/Mask';

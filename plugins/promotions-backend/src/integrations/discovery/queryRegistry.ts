@@ -1,8 +1,8 @@
-import { withoutBackticks } from '@promotions/backstage-plugin-promotions-common/engine';
+import { withoutBackticks } from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   TaggedImage,
   TagLookup,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { Mask } from '../../execution/secrets/Mask';
 import { withTimeoutMessage } from '../../lib/timeout';
 import { stagesOf } from '../../outbound';

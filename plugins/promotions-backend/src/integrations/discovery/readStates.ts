@@ -2,7 +2,7 @@ import { Origin } from '@promotions/backstage-plugin-promotions-common';
 import {
   fingerprint,
   MAX_TRACKED_ARTIFACTS,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { isDeepStrictEqual } from 'node:util';
 import { Store, SubscriptionState } from '../../database/Store';
 import { lastListing, TrackingState } from './pollSubscription';

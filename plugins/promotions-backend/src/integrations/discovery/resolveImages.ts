@@ -7,7 +7,7 @@ import {
 import {
   fullImageName,
   withoutScheme,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   DiscoveredArtifact,
   isTerminal,
@@ -15,7 +15,7 @@ import {
 import {
   readAddress,
   TaggedImage,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import {
   FreightDraft,
   TagMismatch,

@@ -3,13 +3,13 @@ import {
   Artifact,
   CommitArtifact,
 } from '@promotions/backstage-plugin-promotions-common';
-import { withoutBackticks } from '@promotions/backstage-plugin-promotions-common/engine';
+import { withoutBackticks } from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   CommitHistory,
   DiscoveredArtifact,
   Outbound,
 } from '@promotions/backstage-plugin-promotions-node';
-import { abortable } from '@promotions/backstage-plugin-promotions-node/engine';
+import { abortable } from '@promotions/backstage-plugin-promotions-node/internal';
 import { Mask } from '../../execution/secrets/Mask';
 import { masking } from '../sources/masking';
 

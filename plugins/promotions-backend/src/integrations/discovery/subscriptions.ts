@@ -3,10 +3,8 @@ import {
   Artifact,
   Origin,
 } from '@promotions/backstage-plugin-promotions-common';
-import {
-  appendTimeline,
-  withoutBackticks,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+import { withoutBackticks } from '@promotions/backstage-plugin-promotions-common/internal';
+import { appendTimeline } from '../../planner/pass/state/appended';
 import { createAllFreight } from '../../engine/commands/freight/createFreight';
 import { runInSlices } from '../../lib/timeSlices';
 import { stagesOf } from '../../outbound';

@@ -1,9 +1,7 @@
 import { Artifact } from '@promotions/backstage-plugin-promotions-common';
-import {
-  freightId,
-  MAX_TRACKED_ARTIFACTS,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+import { MAX_TRACKED_ARTIFACTS } from '@promotions/backstage-plugin-promotions-common/internal';
 import { Discovery } from '@promotions/backstage-plugin-promotions-node';
+import { freightId } from '../../planner/versions/freightId';
 import { TrackedArtifact } from '../../database/Store';
 
 type Listing = Pick<Discovery, 'artifacts' | 'withdrawn' | 'restored'>;

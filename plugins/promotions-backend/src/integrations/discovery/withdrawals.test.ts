@@ -1,9 +1,9 @@
 import {
   ENGINE_ACTOR,
   selectCandidates,
-  suggestRollback,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { describeAnyDatabase } from '@promotions/testkit/databases';
+import { suggestRollback } from '../../planner/pass/rollback/suggestRollback';
 import { readSnapshot } from '../../engine/changePipeline';
 import { readDiscoveryNotes } from '../../engine/queries/discoveryNotes';
 import { chart, image, SECRET, setUp } from './__testUtils__/setUp';

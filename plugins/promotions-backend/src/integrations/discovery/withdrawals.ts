@@ -1,11 +1,11 @@
 import { Freight } from '@promotions/backstage-plugin-promotions-common';
 import {
-  appendTimeline,
   displayVersion,
   PipelineSnapshot,
-  withWithdrawal,
   declaredOrigin,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
+import { appendTimeline } from '../../planner/pass/state/appended';
+import { withWithdrawal } from '../../planner/pass/state/freight';
 import { TrackedArtifact } from '../../database/Store';
 import { withdrawalOf } from '../../engine/withdrawal';
 import { identity } from './tracking';

@@ -1,4 +1,4 @@
-import { EntityFilter } from '@promotions/backstage-plugin-promotions-common/engine';
+import { EntityFilter } from '@promotions/backstage-plugin-promotions-common/internal';
 import { EventSenders, ConfiguredSender } from './Sender';
 
 export interface SenderConfig extends Pick<

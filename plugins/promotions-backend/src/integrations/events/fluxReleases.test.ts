@@ -1,4 +1,3 @@
-import { withDesiredState } from '@promotions/backstage-plugin-promotions-common/engine';
 import { describeSqlite } from '@promotions/testkit/databases';
 import {
   ADA,
@@ -9,6 +8,7 @@ import {
   createTestResolver,
   singleStagePipeline,
 } from '@promotions/testkit/engine';
+import { withDesiredState } from '../../planner/pass/state/desiredStates';
 import { releaseActions } from '../../engine/__testUtils__/releaseActions';
 import { changePipeline } from '../../engine/changePipeline';
 import {

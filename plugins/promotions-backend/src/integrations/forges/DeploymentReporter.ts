@@ -1,4 +1,4 @@
-import { PipelineSnapshot } from '@promotions/backstage-plugin-promotions-common/engine';
+import { PipelineSnapshot } from '@promotions/backstage-plugin-promotions-common/internal';
 import { PipelineChanges } from '../../database/Store';
 import { KeyedScheduler } from '../../lib/KeyedScheduler';
 import { ReportOptions, ReportRound } from './ReportRound';

@@ -2,17 +2,17 @@ import { LoggerService } from '@backstage/backend-plugin-api';
 import { EventsService } from '@backstage/plugin-events-node';
 import {
   CheckAnswer,
-  findCheckQuery,
   FULL_COMMIT_HASH,
   GIT_STEP,
   PipelineSnapshot,
   repositoryKey,
-  withChecks,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   ForgeEvent,
   ForgeProvider,
 } from '@promotions/backstage-plugin-promotions-node';
+import { findCheckQuery } from '../../planner/pass/checks';
+import { withChecks } from '../../planner/pass/state/facts';
 import { changePipeline, PipelineAccess } from '../../engine/changePipeline';
 import { WaitingStore } from '../../database/forges/WaitingStore';
 import { Watcher } from '../watcher/Watcher';

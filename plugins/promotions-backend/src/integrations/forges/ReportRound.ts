@@ -13,7 +13,7 @@ import {
   escapeForgeText,
   isRollbackPromotion,
   repositoryKey,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { promotionLink } from '../notifications/links';
 import { withTimeout } from '../../lib/timeout';
 import { Outbounds, stagesOf } from '../../outbound';

@@ -1,6 +1,6 @@
 import { Pipeline } from '@promotions/backstage-plugin-promotions-common';
 import { ConditionSource } from '@promotions/backstage-plugin-promotions-node';
-import { repositoryKey } from '@promotions/backstage-plugin-promotions-common/engine';
+import { repositoryKey } from '@promotions/backstage-plugin-promotions-common/internal';
 import { Registry } from '../../engine/registry';
 
 /** An origin that watches a repository, or a condition if `stage` is set. */

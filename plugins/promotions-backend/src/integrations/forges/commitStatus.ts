@@ -8,10 +8,10 @@ import {
 } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
 import {
-  CheckQuery,
   FULL_COMMIT_HASH,
   repositoryKey,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
+import { CheckQuery } from '../../planner/pass/checks';
 import { commitsOf } from './repositories';
 import { verdictOf } from './verdict';
 

@@ -1,5 +1,5 @@
 import { ReleaseState } from '@promotions/backstage-plugin-promotions-common';
-import { releaseOutcome } from '@promotions/backstage-plugin-promotions-common/engine';
+import { releaseOutcome } from '@promotions/backstage-plugin-promotions-common/internal';
 import { ForgeDeploymentState } from '@promotions/backstage-plugin-promotions-node';
 import { Report } from '../../database/forges/ReportStore';
 

@@ -6,7 +6,7 @@ import {
   isControlFlow,
   PipelineSnapshot,
   repositoryKey,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { hash } from 'node:crypto';
 import { Outbounds } from '../../outbound';
 import { PipelineChanges } from '../../database/Store';

@@ -1,4 +1,4 @@
-import { formatList } from '@promotions/backstage-plugin-promotions-common/engine';
+import { formatList } from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   CommitStatus,
   CommitStatuses,

@@ -1,5 +1,5 @@
 import { NotificationSendOptions } from '@backstage/plugin-notifications-node';
-import { sentence } from '@promotions/backstage-plugin-promotions-common/engine';
+import { sentence } from '@promotions/backstage-plugin-promotions-common/internal';
 import { Alarm } from '../../database/outbox/alarms';
 import { Store } from '../../database/Store';
 import { Audience } from './Audience';

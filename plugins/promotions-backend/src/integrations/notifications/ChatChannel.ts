@@ -1,10 +1,10 @@
 import { NotificationSendOptions } from '@backstage/plugin-notifications-node';
-import { EntityFilter } from '@promotions/backstage-plugin-promotions-common/engine';
+import { EntityFilter } from '@promotions/backstage-plugin-promotions-common/internal';
 import { TerminalError } from '@promotions/backstage-plugin-promotions-node';
 import {
   ConnectionError,
   networkFetch,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { shorten } from '../../lib/messageOf';
 import { NotificationKind } from './kinds';
 import { CHAT_BODIES, ChatFormat } from './chatFormats';

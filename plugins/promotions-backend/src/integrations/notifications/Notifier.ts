@@ -7,7 +7,7 @@ import {
   GENERATED_REF,
   isMuted,
   promotionOfRun,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { PendingApproval } from '../../engine/approvals/pendingApproval';
 import { Store } from '../../database/Store';
 import { Alarms, Ending } from './Alarms';

@@ -1,4 +1,4 @@
-import { withoutBackticks } from '@promotions/backstage-plugin-promotions-common/engine';
+import { withoutBackticks } from '@promotions/backstage-plugin-promotions-common/internal';
 
 /** A zero-width space, which breaks up any markup. */
 const ZERO_WIDTH_SPACE = '\u200b';

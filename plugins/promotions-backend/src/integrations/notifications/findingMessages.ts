@@ -1,7 +1,6 @@
 import {
   fillIn,
   FindingKind,
-  FindingNotification,
   FINDINGS,
   isInGroup,
   isProblem,
@@ -12,7 +11,8 @@ import {
   promotionPhrase,
   sentence,
   withCause,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
+import { FindingNotification } from '../../planner/pass/incidents';
 import { dataOf } from '../../database/types/outboxMessages';
 import {
   MessageDraft,

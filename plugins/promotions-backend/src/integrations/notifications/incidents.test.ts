@@ -1,4 +1,3 @@
-import { withConditions } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   describeAnyDatabase,
   describeEachDatabase,
@@ -12,6 +11,7 @@ import {
   TestEngineOptions,
   until,
 } from '@promotions/testkit/engine';
+import { withConditions } from '../../planner/pass/state/conditions';
 import { changeOutside } from '../../engine/__testUtils__/changeOutside';
 import { changePipeline } from '../../engine/changePipeline';
 import { NotificationKind } from './kinds';

@@ -1,9 +1,9 @@
 import {
   FindingKind,
-  findProblemEnd,
   getTraits,
   NotificationKind,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
+import { findProblemEnd } from '../../planner/findings/alarms';
 import {
   Alert,
   dataOf,
@@ -14,7 +14,7 @@ import { findRequestEnd } from '../../engine/requestOutcomes';
 export {
   NOTIFICATION_KINDS,
   type NotificationKind,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 
 type ByMessage<T> = Partial<Record<OutboxMessage['kind'], T>>;
 

@@ -1,9 +1,6 @@
 import { mockServices } from '@backstage/backend-test-utils';
-import {
-  Canary,
-  Gate,
-  withConditions,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+import { Canary } from '@promotions/backstage-plugin-promotions-common/internal';
+import { Gate } from '@promotions/backstage-plugin-promotions-common';
 import {
   describeAnyDatabase,
   TestDatabases,
@@ -19,6 +16,7 @@ import {
 } from '@promotions/testkit/engine';
 import { goodDocument } from '@promotions/testkit/fixtures';
 import { TestServer } from '@promotions/testkit/net';
+import { withConditions } from '../../planner/pass/state/conditions';
 import { changePipeline } from '../../engine/changePipeline';
 import { OutboxRecorder } from '../outbox/__testUtils__/OutboxRecorder';
 import { ChatChannelConfig } from './ChatChannel';

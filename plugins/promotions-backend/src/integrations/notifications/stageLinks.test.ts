@@ -1,4 +1,3 @@
-import { withConditions } from '@promotions/backstage-plugin-promotions-common/engine';
 import { describeAnyDatabase } from '@promotions/testkit/databases';
 import {
   ADA,
@@ -7,6 +6,7 @@ import {
   linearPipeline,
   until,
 } from '@promotions/testkit/engine';
+import { withConditions } from '../../planner/pass/state/conditions';
 import { changePipeline } from '../../engine/changePipeline';
 import { OutboxRecorder } from '../outbox/__testUtils__/OutboxRecorder';
 

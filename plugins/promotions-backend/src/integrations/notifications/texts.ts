@@ -9,7 +9,7 @@ import {
   promotionPhrase,
   sentence,
   supersededBy,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 
 /* The titles of events. A finding brings its own. */
 

@@ -1,6 +1,5 @@
 import { mockServices } from '@backstage/backend-test-utils';
 import { NotificationSendOptions } from '@backstage/plugin-notifications-node';
-import { withConditions } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   describeEachDatabase,
   TestDatabases,
@@ -9,6 +8,7 @@ import { createTestEngine, until } from '@promotions/testkit/engine';
 import { goodDocument, pipeline, stage } from '@promotions/testkit/fixtures';
 import { TestServer } from '@promotions/testkit/net';
 import { ConfigReader } from '@backstage/config';
+import { withConditions } from '../../planner/pass/state/conditions';
 import { changePipeline } from '../../engine/changePipeline';
 import { readConfig } from '../../service/config';
 import { OutboxRecorder } from '../outbox/__testUtils__/OutboxRecorder';

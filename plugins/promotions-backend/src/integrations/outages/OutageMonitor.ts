@@ -1,4 +1,4 @@
-import { MIN_ALERT_DELAY_MS } from '@promotions/backstage-plugin-promotions-common/engine';
+import { MIN_ALERT_DELAY_MS } from '@promotions/backstage-plugin-promotions-common/internal';
 import { OutageFact } from '../../database/outages/outages';
 import { PipelineAccess } from '../../engine/changePipeline';
 import { ownersOf } from '../../permissions/resources';

@@ -5,7 +5,7 @@ import {
   FINDINGS,
   sentence,
   withoutBackticks,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { OutageFact } from '../../database/outages/outages';
 import { withoutTags } from '../notifications/escape';
 import { NotificationKind } from '../notifications/kinds';

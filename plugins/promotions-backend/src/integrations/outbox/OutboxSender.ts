@@ -1,5 +1,5 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
-import { backoffDelay } from '@promotions/backstage-plugin-promotions-common/engine';
+import { backoffDelay } from '@promotions/backstage-plugin-promotions-common/internal';
 import { isTerminal } from '@promotions/backstage-plugin-promotions-node';
 import pLimit from 'p-limit';
 import { setTimeout as sleep } from 'node:timers/promises';

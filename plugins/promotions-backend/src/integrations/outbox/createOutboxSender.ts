@@ -7,7 +7,7 @@ import { CatalogService } from '@backstage/plugin-catalog-node';
 import { EventsService } from '@backstage/plugin-events-node';
 import { NotificationService } from '@backstage/plugin-notifications-node';
 import { SignalsService } from '@backstage/plugin-signals-node';
-import { predatesPause } from '@promotions/backstage-plugin-promotions-common/engine';
+import { predatesPause } from '@promotions/backstage-plugin-promotions-common/internal';
 import { hostname } from 'node:os';
 import { ulid } from 'ulid';
 import { pendingApproval } from '../../engine/approvals/pendingApproval';

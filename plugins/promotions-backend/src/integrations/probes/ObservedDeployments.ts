@@ -3,7 +3,7 @@ import { ConditionReport } from '@promotions/backstage-plugin-promotions-node';
 import {
   aboutOtherVersion,
   Cache,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import DataLoader from 'dataloader';
 import { stampAfterReport } from '../events/polling/ChangeDetector';
 import { parseEvent, SentEvent } from '../events/formats';

@@ -1,7 +1,7 @@
-import { withConditions } from '@promotions/backstage-plugin-promotions-common/engine';
 import { describeAnyDatabase } from '@promotions/testkit/databases';
 import { createTestEngine } from '@promotions/testkit/engine';
 import { setImmediate } from 'node:timers/promises';
+import { withConditions } from '../../planner/pass/state/conditions';
 import { ProbeBatches } from './ProbeBatches';
 
 describeAnyDatabase('concurrent probes of a pipeline', databases => {

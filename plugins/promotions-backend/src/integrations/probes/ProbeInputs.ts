@@ -6,7 +6,7 @@ import {
 import {
   conditionVersion,
   listPromoted,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { isOver } from '../../engine/healthChecks';
 import {
   Environments,

@@ -1,7 +1,5 @@
-import {
-  lookupFor,
-  PendingEvent,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+import { PendingEvent } from '@promotions/backstage-plugin-promotions-common/internal';
+import { lookupFor } from '../../planner/pass/deployments/resolveRevision';
 import {
   EngineSnapshot,
   PipelineAccess,

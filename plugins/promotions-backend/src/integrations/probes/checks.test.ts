@@ -3,7 +3,6 @@ import {
   CheckGate,
   Gate,
 } from '@promotions/backstage-plugin-promotions-common';
-import { CheckRequest } from '@promotions/backstage-plugin-promotions-common/engine';
 import { setTimeout as sleep } from 'node:timers/promises';
 import {
   ADA,
@@ -18,6 +17,7 @@ import {
 import { describeSqlite, TestDatabases } from '@promotions/testkit/databases';
 import { TestResponse, TestServer } from '@promotions/testkit/net';
 import { REF } from '@promotions/testkit/fixtures';
+import { CheckRequest } from '../../planner/pass/checks';
 import { builtInConditionSources } from '../../execution/sources';
 import { runCheck } from './checks';
 import { Watcher } from '../watcher/Watcher';

@@ -1,19 +1,21 @@
 import {
-  completedCheck,
   CheckAnswer,
-  CheckRequest,
-  CheckQuery,
-  CheckReply,
   copyDestinations,
-  findCheckQuery,
   gateContext,
   PipelineSnapshot,
   templateSecrets,
-  unreachableCheck,
-  withChecks,
   withoutBackticks,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { ConditionReport } from '@promotions/backstage-plugin-promotions-node';
+import {
+  completedCheck,
+  CheckRequest,
+  CheckQuery,
+  CheckReply,
+  findCheckQuery,
+  unreachableCheck,
+} from '../../planner/pass/checks';
+import { withChecks } from '../../planner/pass/state/facts';
 import {
   changePipeline,
   PipelineAccess,

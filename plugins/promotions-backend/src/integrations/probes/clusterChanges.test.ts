@@ -1,12 +1,12 @@
 import {
   explainStage,
   findingsOf,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { ArgoCdFacts } from '@promotions/backstage-plugin-promotions-node';
 import {
   argoCdDeployment,
   argoCdState,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { describeSqlite } from '@promotions/testkit/databases';
 import {
   ADA,

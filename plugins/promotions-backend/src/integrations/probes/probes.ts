@@ -11,12 +11,12 @@ import {
   sentence,
   describeLastResult,
   sourceVariables,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   ConditionReport,
   WatchedCondition,
 } from '@promotions/backstage-plugin-promotions-node';
-import { pickSet } from '@promotions/backstage-plugin-promotions-node/engine';
+import { pickSet } from '@promotions/backstage-plugin-promotions-node/internal';
 import { isDeepStrictEqual } from 'node:util';
 import { Observation } from '../../database/Store';
 import { QueryContext, querySource } from '../sources/querySource';

@@ -6,12 +6,14 @@ import {
 import {
   conditionVersion,
   conditionWhileEmpty,
-  findCondition,
   isInGracePeriod,
   PendingEvent,
-  withConditions,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { isDeepStrictEqual } from 'node:util';
+import {
+  findCondition,
+  withConditions,
+} from '../../planner/pass/state/conditions';
 import { EngineSnapshot, PipelineAccess } from '../../engine/changePipeline';
 import { isOver } from '../../engine/healthChecks';
 import { WatchedSnapshot } from '../../database/Store';

@@ -2,11 +2,11 @@ import {
   Environment,
   IncomingDeployment,
 } from '@promotions/backstage-plugin-promotions-common';
-import { ReportedPlaces } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   Cache,
   estimateBytes,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
+import { ReportedPlaces } from '../../planner/pass/deployments/impossible';
 import {
   Environments,
   noEnvironments,

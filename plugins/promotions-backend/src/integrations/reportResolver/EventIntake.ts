@@ -4,7 +4,7 @@ import { IncomingDeployment } from '@promotions/backstage-plugin-promotions-comm
 import {
   commitOf,
   PendingEvent,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { Environments } from '../../outbound/environments/Environments';
 import { SeenRevisions, Store, StoredReport } from '../../database/Store';
 import { EventOutcome, EventSender } from '../../engine/callers';

@@ -1,5 +1,5 @@
 import { mockServices } from '@backstage/backend-test-utils';
-import { cacheBudget } from '@promotions/backstage-plugin-promotions-node/engine';
+import { cacheBudget } from '@promotions/backstage-plugin-promotions-node/internal';
 import { pipeline } from '@promotions/testkit/fixtures';
 import { outboundTo } from '@promotions/testkit/engine';
 import { EngineSnapshot } from '../../engine/changePipeline';

@@ -1,9 +1,5 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
-import {
-  CommitReading,
-  HistoryLookup,
-  lookupKey,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+import { CommitReading } from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   CommitHistory,
   HistoryQuery,
@@ -12,9 +8,13 @@ import {
 import {
   resultWithin,
   Cache,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { LRUCache } from 'lru-cache';
 import pLimit, { LimitFunction } from 'p-limit';
+import {
+  HistoryLookup,
+  lookupKey,
+} from '../../planner/pass/deployments/resolveRevision';
 import { Outbounds, stagesOf } from '../../outbound';
 import { Store } from '../../database/Store';
 import { DesiredStateObserver } from '../../execution/desiredState/DesiredStateObserver';

@@ -8,12 +8,12 @@ import {
   desiredStatesOf,
   hasPassed,
   StoredDesiredState,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { Outbound } from '@promotions/backstage-plugin-promotions-node';
 import {
   resultWithin,
   Cache,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { SeenRevisions, WatchedSnapshot } from '../../database/Store';
 import {
   haveSameValues,

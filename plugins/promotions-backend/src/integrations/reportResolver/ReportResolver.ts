@@ -1,9 +1,9 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
 import { IncomingDeployment } from '@promotions/backstage-plugin-promotions-common';
-import { commitOf } from '@promotions/backstage-plugin-promotions-common/engine';
+import { commitOf } from '@promotions/backstage-plugin-promotions-common/internal';
 import DataLoader from 'dataloader';
 import pLimit from 'p-limit';
-import { resultWithin } from '@promotions/backstage-plugin-promotions-node/engine';
+import { resultWithin } from '@promotions/backstage-plugin-promotions-node/internal';
 import { Resolution, SeenRevisions, StoredReport } from '../../database/Store';
 import { Repeat } from '../../database/events/repeats';
 import { EventOutcome, EventSender } from '../../engine/callers';

@@ -1,8 +1,4 @@
-import {
-  emptyFreightStatus,
-  lookupKey,
-  PipelineSnapshot,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+import { PipelineSnapshot } from '@promotions/backstage-plugin-promotions-common/internal';
 import { DeployedSource } from '@promotions/backstage-plugin-promotions-node';
 import { describeSqlite } from '@promotions/testkit/databases';
 import {
@@ -12,6 +8,8 @@ import {
   stage,
   storeWithPipeline,
 } from '@promotions/testkit/fixtures';
+import { emptyFreightStatus } from '../../planner/pass/state/stays';
+import { lookupKey } from '../../planner/pass/deployments/resolveRevision';
 import { SeenRevisions } from '../../database/Store';
 import { EngineSnapshot } from '../../engine/changePipeline';
 import { RevisionMatcher } from './RevisionMatcher';

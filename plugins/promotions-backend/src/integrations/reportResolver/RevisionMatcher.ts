@@ -1,15 +1,17 @@
 import { Stage } from '@promotions/backstage-plugin-promotions-common';
 import {
+  PendingEvent,
+  PipelineSnapshot,
+} from '@promotions/backstage-plugin-promotions-common/internal';
+import { DeployedSource } from '@promotions/backstage-plugin-promotions-node';
+import { Cache } from '@promotions/backstage-plugin-promotions-node/internal';
+import {
   isPromotedTo,
   lookupFor,
   lookupKey,
-  PendingEvent,
-  PipelineSnapshot,
   ReportedPlace,
   resolveRevision,
-} from '@promotions/backstage-plugin-promotions-common/engine';
-import { DeployedSource } from '@promotions/backstage-plugin-promotions-node';
-import { Cache } from '@promotions/backstage-plugin-promotions-node/engine';
+} from '../../planner/pass/deployments/resolveRevision';
 import {
   EngineSnapshot,
   PipelineAccess,

@@ -1,13 +1,15 @@
 import {
   commitOf,
-  isPromotedTo,
   mainOrigins,
+  splitImage,
+} from '@promotions/backstage-plugin-promotions-common/internal';
+import { FreightWithStatus } from '@promotions/backstage-plugin-promotions-common';
+import {
+  isPromotedTo,
   ReportedPlace,
   ResolvedRevision,
   resolveRevision,
-  splitImage,
-} from '@promotions/backstage-plugin-promotions-common/engine';
-import { FreightWithStatus } from '@promotions/backstage-plugin-promotions-common';
+} from '../../planner/pass/deployments/resolveRevision';
 import {
   checkImages,
   listPipelineImages,

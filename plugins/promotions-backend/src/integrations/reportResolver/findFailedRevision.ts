@@ -1,8 +1,8 @@
 import {
-  acceptDeployment,
   PipelineSnapshot,
   reportAbout,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
+import { acceptDeployment } from '../../planner/pass/deployments/accept';
 
 /**
  * Selects, from the revisions that may have failed, the one whose freight the

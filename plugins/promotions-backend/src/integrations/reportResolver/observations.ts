@@ -3,7 +3,7 @@ import {
   commitOf,
   splitImage,
   PendingEvent,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { LatestReport } from '../../database/Store';
 
 /** A target's deployment, as a poll or a watch returned it. */

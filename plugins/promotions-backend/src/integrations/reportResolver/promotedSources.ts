@@ -1,21 +1,26 @@
-import { Freight, Stage } from '@promotions/backstage-plugin-promotions-common';
+import {
+  Freight,
+  Stage,
+  freightMatchesRevision,
+} from '@promotions/backstage-plugin-promotions-common';
 import {
   commitOf,
   desiredStatesOf,
-  freightMatchesRevision,
   GIT_STEP,
   isSameRepository,
   outsideLikeness,
   PipelineSnapshot,
   PromotedRevision,
-  promotedRevisionsFor,
   requireFreight,
-  resolveRevision,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   DeployedSource,
   SeenDeployment,
 } from '@promotions/backstage-plugin-promotions-node';
+import {
+  promotedRevisionsFor,
+  resolveRevision,
+} from '../../planner/pass/deployments/resolveRevision';
 
 /**
  * Selects the sources that identify the deployed version, at most one for each

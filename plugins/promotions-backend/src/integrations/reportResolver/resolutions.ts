@@ -1,9 +1,9 @@
+import { PendingEvent } from '@promotions/backstage-plugin-promotions-common/internal';
+import { isSuperseded } from '../../planner/pass/deployments/unresolved';
 import {
-  isSuperseded,
   lookupFor,
   lookupKey,
-  PendingEvent,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '../../planner/pass/deployments/resolveRevision';
 import { Resolution, StoredReport } from '../../database/Store';
 import { EngineSnapshot } from '../../engine/changePipeline';
 import { CommitFields } from '../../execution/desiredState/DesiredStateObserver';

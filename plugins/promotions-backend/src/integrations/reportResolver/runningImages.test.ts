@@ -1,9 +1,7 @@
 import { Artifact } from '@promotions/backstage-plugin-promotions-common';
-import {
-  emptyFreightStatus,
-  PipelineSnapshot,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+import { PipelineSnapshot } from '@promotions/backstage-plugin-promotions-common/internal';
 import { freight } from '@promotions/testkit/fixtures';
+import { emptyFreightStatus } from '../../planner/pass/state/stays';
 import { checkImages } from './runningImages';
 
 const [OURS, OTHER] = [...'ab'].map(digit => `sha256:${digit.repeat(64)}`);

@@ -3,9 +3,9 @@ import {
   FreightWithStatus,
   Stage,
   TargetState,
+  compareFreight,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
-  compareFreight,
   desiredStatesOf,
   fullImageName,
   ImageComparer,
@@ -20,7 +20,7 @@ import {
   splitImage,
   versionScorer,
   withoutScheme,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { SeenDeployment } from '@promotions/backstage-plugin-promotions-node';
 
 export type ListedImages = Pick<SeenDeployment, 'images' | 'workloads'>;

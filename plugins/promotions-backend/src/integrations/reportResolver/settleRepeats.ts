@@ -1,4 +1,4 @@
-import { commitOf } from '@promotions/backstage-plugin-promotions-common/engine';
+import { commitOf } from '@promotions/backstage-plugin-promotions-common/internal';
 import { isDeepStrictEqual } from 'node:util';
 import { Repeat, repeatedState } from '../../database/events/repeats';
 import { StoredReport, WatchedSnapshot } from '../../database/Store';

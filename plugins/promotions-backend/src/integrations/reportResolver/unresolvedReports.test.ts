@@ -2,10 +2,7 @@ import {
   Artifact,
   Pipeline,
 } from '@promotions/backstage-plugin-promotions-common';
-import {
-  lookupFor,
-  PendingEvent,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+import { PendingEvent } from '@promotions/backstage-plugin-promotions-common/internal';
 import { CommitHistory } from '@promotions/backstage-plugin-promotions-node';
 import {
   describeEachDatabase,
@@ -21,6 +18,7 @@ import {
   singleStagePipeline,
   until,
 } from '@promotions/testkit/engine';
+import { lookupFor } from '../../planner/pass/deployments/resolveRevision';
 import { SeenRevisions } from '../../database/Store';
 import { readSnapshot } from '../../engine/changePipeline';
 

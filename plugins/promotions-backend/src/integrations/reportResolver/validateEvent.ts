@@ -2,7 +2,7 @@ import {
   IncomingDeployment,
   matchesGlob,
 } from '@promotions/backstage-plugin-promotions-common';
-import { impossibleDeployment } from '@promotions/backstage-plugin-promotions-common/engine';
+import { impossibleDeployment } from '../../planner/pass/deployments/impossible';
 import { EventOutcome, EventSender } from '../../engine/callers';
 import { DeclaredPipeline } from './DeclaredPipelines';
 

@@ -9,7 +9,7 @@ import {
   takesPromotions,
   repositoryKey,
   WritePlace,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { isDeepStrictEqual } from 'node:util';
 import { digestOf } from '../../database/changeLog/entries';
 import {

@@ -5,7 +5,7 @@ import {
   PipelineSnapshot,
   versionIn,
   WritePlace,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { BranchHistory, LostWrite, short } from './readBranch';
 
 /** A release that the database lacks. Its freight may not exist yet. */

@@ -7,7 +7,7 @@ import {
   PipelineSnapshot,
   predatesPause,
   versionIn,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 
 /** Describes the restored approvals that can still release a version. Git has no record of their withdrawal. */
 export function listUnusedApprovals(

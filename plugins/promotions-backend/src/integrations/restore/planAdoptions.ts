@@ -7,14 +7,13 @@ import {
   baselineDestination,
   findHold,
   hasAutoPromotion,
-  LostRelease,
   permissionToLift,
   reportAbout,
   versionIn,
   versionsIn,
-  withAdoption,
-  withBaseline,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
+import { LostRelease, withAdoption } from '../../planner/pass/state/adoption';
+import { withBaseline } from '../../planner/pass/state/freight';
 import { EngineSnapshot, PipelineAccess } from '../../engine/changePipeline';
 import { withUnlistedFreight } from '../../engine/commands/freight/createFreight';
 import { hold, resume } from '../../engine/commands/holds/holds';

@@ -5,10 +5,10 @@ import {
 import {
   fieldChanges,
   fieldId,
-  freightId,
   mainOrigins,
   WritePlace,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
+import { freightId } from '../../planner/versions/freightId';
 import { Store } from '../../database/Store';
 import { findReplaced } from '../../execution/desiredState/baseline/findReplaced';
 import { findLostClaim, isLost } from '../../execution/desiredState/claims';

@@ -7,7 +7,7 @@ import {
   secretFieldRefusal,
   templateSecrets,
   withoutBackticks,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   ConditionReport,
   ConditionSource,
@@ -18,7 +18,7 @@ import {
   diagnoseFailure,
   Diagnosis,
   hostFailureOf,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { Mask } from '../../execution/secrets/Mask';
 import { parseRevisions } from '../../execution/stepContext/reports';
 import { Outbounds, ReachedBy } from '../../outbound';

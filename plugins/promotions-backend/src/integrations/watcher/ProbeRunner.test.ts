@@ -3,13 +3,13 @@ import {
   ConditionWatch,
   Pipeline,
 } from '@promotions/backstage-plugin-promotions-common';
-import { EXTERNAL_CHECK_TYPES } from '@promotions/backstage-plugin-promotions-common/engine';
+import { EXTERNAL_CHECK_TYPES } from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   ConditionReport,
   ConditionSource,
   Outbound,
 } from '@promotions/backstage-plugin-promotions-node';
-import { WatchHandle } from '@promotions/backstage-plugin-promotions-node/engine';
+import { WatchHandle } from '@promotions/backstage-plugin-promotions-node/internal';
 import { describeSqlite, TestDatabases } from '@promotions/testkit/databases';
 import { createTestEngine, noSecrets } from '@promotions/testkit/engine';
 import {

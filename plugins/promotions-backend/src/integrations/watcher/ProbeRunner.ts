@@ -1,6 +1,6 @@
 import { Condition } from '@promotions/backstage-plugin-promotions-common';
-import { EXTERNAL_CHECK_TYPES } from '@promotions/backstage-plugin-promotions-common/engine';
-import { WatchHandle } from '@promotions/backstage-plugin-promotions-node/engine';
+import { EXTERNAL_CHECK_TYPES } from '@promotions/backstage-plugin-promotions-common/internal';
+import { WatchHandle } from '@promotions/backstage-plugin-promotions-node/internal';
 import { isDeepStrictEqual } from 'node:util';
 import { PollCoordinator } from '../probes/PollCoordinator';
 import { ProbeInput, ProbeInputs } from '../probes/ProbeInputs';

@@ -2,13 +2,11 @@ import {
   Origin,
   Pipeline,
 } from '@promotions/backstage-plugin-promotions-common';
-import {
-  CheckRequest,
-  PipelineSnapshot,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+import { PipelineSnapshot } from '@promotions/backstage-plugin-promotions-common/internal';
 import DataLoader from 'dataloader';
 import { LRUCache } from 'lru-cache';
 import pLimit from 'p-limit';
+import { CheckRequest } from '../../planner/pass/checks';
 import { Observation, StageHealthChecks } from '../../database/Store';
 import { KeyedScheduler } from '../../lib/KeyedScheduler';
 import { runCheck, CheckContext } from '../probes/checks';

@@ -1,8 +1,8 @@
 import { ConditionWatch } from '@promotions/backstage-plugin-promotions-common';
-import { CheckRequest } from '@promotions/backstage-plugin-promotions-common/engine';
 import { describeSqlite } from '@promotions/testkit/databases';
 import { ADA } from '@promotions/testkit/engine';
 import { TestServer } from '@promotions/testkit/net';
+import { CheckRequest } from '../../planner/pass/checks';
 import {
   httpWatch,
   TOKEN,

@@ -1,5 +1,5 @@
 import { ConditionWatch } from '@promotions/backstage-plugin-promotions-common';
-import { evaluateStepCondition } from '@promotions/backstage-plugin-promotions-common/engine';
+import { evaluateStepCondition } from '@promotions/backstage-plugin-promotions-common/internal';
 import { ConditionReport } from '@promotions/backstage-plugin-promotions-node';
 import {
   describeAnyDatabase,

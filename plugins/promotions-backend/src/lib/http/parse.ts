@@ -3,7 +3,7 @@ import { Request } from 'express';
 import {
   Operation,
   OperationTypes,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { z } from 'zod';
 import { withFieldErrors } from '../fieldErrors';
 

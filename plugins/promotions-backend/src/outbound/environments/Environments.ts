@@ -1,4 +1,4 @@
-import { Cache } from '@promotions/backstage-plugin-promotions-node/engine';
+import { Cache } from '@promotions/backstage-plugin-promotions-node/internal';
 import { createHash } from 'node:crypto';
 import {
   ClusterPlace,
@@ -10,7 +10,7 @@ import {
   entityName,
   formatList,
   placesNamed,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { describeClusterResource } from '../clusters';
 import { stageIn } from './currentNames';
 import {

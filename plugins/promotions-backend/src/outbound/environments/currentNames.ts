@@ -5,7 +5,7 @@ import {
   Gate,
   Stage,
 } from '@promotions/backstage-plugin-promotions-common';
-import { PipelineSnapshot } from '@promotions/backstage-plugin-promotions-common/engine';
+import { PipelineSnapshot } from '@promotions/backstage-plugin-promotions-common/internal';
 import type { Environments } from './Environments';
 
 /*

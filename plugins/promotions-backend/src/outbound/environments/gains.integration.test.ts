@@ -12,7 +12,7 @@ import {
   gateApprovePermission,
   RESOURCE_TYPE_PROMOTIONS_STAGE,
 } from '@promotions/backstage-plugin-promotions-common';
-import { normalizePipeline } from '@promotions/backstage-plugin-promotions-common/engine';
+import { normalizePipeline } from '@promotions/backstage-plugin-promotions-common/internal';
 import { describeSqlite } from '@promotions/testkit/databases';
 import { goodDocument } from '@promotions/testkit/fixtures';
 import { ADA, ALLOW, component, createTestApi } from '@promotions/testkit/api';

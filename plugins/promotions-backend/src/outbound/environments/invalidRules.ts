@@ -3,7 +3,7 @@ import {
   FreezeScope,
   Policy,
 } from '@promotions/backstage-plugin-promotions-common';
-import { isFreezeOver } from '@promotions/backstage-plugin-promotions-common/engine';
+import { isFreezeOver } from '@promotions/backstage-plugin-promotions-common/internal';
 import { environmentsNamedBy } from './currentNames';
 import { Environments } from './Environments';
 import { describeUnknownEnvironments } from './unknownNames';

@@ -9,7 +9,7 @@ import {
   lenientPath,
   NamedPlaces,
   resolvedPath,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { minimatch } from 'minimatch';
 import { describeClusterResource, touchesCluster } from '../clusters';
 import { coversHost, mayCoverRepository } from '../patterns';

@@ -1,4 +1,4 @@
-import { didYouMean } from '@promotions/backstage-plugin-promotions-common/engine';
+import { didYouMean } from '@promotions/backstage-plugin-promotions-common/internal';
 import { Environments } from './Environments';
 
 /** Returns a message for each name that refers to no environment. */

@@ -19,7 +19,7 @@ import {
   RESOURCE_TYPE_PROMOTIONS_STAGE,
   templateManagePermission,
 } from '@promotions/backstage-plugin-promotions-common';
-import { formatList } from '@promotions/backstage-plugin-promotions-common/engine';
+import { formatList } from '@promotions/backstage-plugin-promotions-common/internal';
 import { POLICY_KEY } from './settings';
 
 /** The permissions that each role of the recommended policy has everywhere. */

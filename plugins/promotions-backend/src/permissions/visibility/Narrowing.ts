@@ -15,8 +15,8 @@ import {
   hideStages,
   IsHidden,
   mayNotEnter,
-  waitingFor,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
+import { waitingFor } from '../../planner/pass/requests';
 import { StageView } from '../StageView';
 import { narrowBoard } from './board';
 import { mapDecisions } from './decisions';

@@ -8,7 +8,7 @@ import {
 import {
   NamedStage,
   stagesOfRequirement,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { Caller } from '../Caller';
 import { StageView } from '../StageView';
 import { Store } from '../../database/Store';

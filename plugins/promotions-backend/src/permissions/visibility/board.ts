@@ -11,7 +11,7 @@ import {
   IsHidden,
   stagesOfGate,
   withCause,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { namedFreight } from '../../engine/queries/namedFreight';
 import { narrowFreight } from './freight';
 

@@ -1,6 +1,6 @@
 import { InputError, NotFoundError } from '@backstage/errors';
 import { PipelineSummary } from '@promotions/backstage-plugin-promotions-common';
-import { didYouMean } from '@promotions/backstage-plugin-promotions-common/engine';
+import { didYouMean } from '@promotions/backstage-plugin-promotions-common/internal';
 import { Store } from '../../database/Store';
 import { Caller, PIPELINE_NOT_FOUND } from '../Caller';
 

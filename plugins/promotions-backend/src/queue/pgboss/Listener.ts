@@ -1,7 +1,7 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { abortable } from '@promotions/backstage-plugin-promotions-node/engine';
+import { abortable } from '@promotions/backstage-plugin-promotions-node/internal';
 
 /** A raw connection of the PostgreSQL driver. */
 export interface ListenConnection {

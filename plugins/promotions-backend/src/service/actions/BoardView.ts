@@ -11,7 +11,7 @@ import {
   operations,
   setNameIn,
   StageExplanation,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { Invocation } from './Invocation';
 
 /** The caller's board, which names versions and explains decisions. */

@@ -1,5 +1,5 @@
 import { BackstageCredentials } from '@backstage/backend-plugin-api';
-import { Operation } from '@promotions/backstage-plugin-promotions-common/engine';
+import { Operation } from '@promotions/backstage-plugin-promotions-common/internal';
 import { parseAs } from '../../lib/http/parse';
 import { Caller } from '../../permissions/Caller';
 import { Input } from '../router/openResource';

@@ -3,7 +3,7 @@ import {
   describeMissingArtifacts,
   listMissingArtifacts,
   operations,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { defineAction } from './defineAction';
 import { ActionsZod, pipelineName } from './schemas';
 

@@ -2,7 +2,7 @@ import { InputError } from '@backstage/errors';
 import {
   operations,
   stepName,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { defineAction } from './defineAction';
 import { promotionId } from './schemas';
 

@@ -13,7 +13,7 @@ import {
   isRollbackPromotion,
   listDepartures,
   stageState,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { BoardView, freightOf } from './BoardView';
 import { defineAction } from './defineAction';
 import {

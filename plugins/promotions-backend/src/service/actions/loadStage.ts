@@ -1,5 +1,5 @@
 import { NotFoundError } from '@backstage/errors';
-import { operations } from '@promotions/backstage-plugin-promotions-common/engine';
+import { operations } from '@promotions/backstage-plugin-promotions-common/internal';
 import { parseAs } from '../../lib/http/parse';
 import { BoardView } from './BoardView';
 import { Invocation } from './Invocation';

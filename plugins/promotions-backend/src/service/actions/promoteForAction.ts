@@ -7,7 +7,7 @@ import { PromotionRefusedError } from '@promotions/backstage-plugin-promotions-c
 import {
   needsOverride,
   operations,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { BoardView } from './BoardView';
 import { Invocation } from './Invocation';
 import { ActionsZod, decisionSchema } from './schemas';

@@ -4,7 +4,7 @@ import {
   isRollbackPromotion,
   setNameIn,
   stepName,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { ActionsZod } from './schemas';
 
 export function releaseSchema(z: ActionsZod) {

@@ -2,7 +2,7 @@ import { ConflictError } from '@backstage/errors';
 import {
   describeExternal,
   whyNameVersion,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { freightOf } from './BoardView';
 import { Invocation } from './Invocation';
 import { loadStage } from './loadStage';

@@ -1,4 +1,4 @@
-import { operations } from '@promotions/backstage-plugin-promotions-common/engine';
+import { operations } from '@promotions/backstage-plugin-promotions-common/internal';
 import { defineAction } from './defineAction';
 
 export const validateAction = defineAction({

@@ -2,7 +2,7 @@ import { ConflictError } from '@backstage/errors';
 import {
   describeExternal,
   operations,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { loadStage } from './loadStage';
 import { defineAction } from './defineAction';
 import { pipelineName, stageName } from './schemas';

@@ -1,4 +1,4 @@
-import { operations } from '@promotions/backstage-plugin-promotions-common/engine';
+import { operations } from '@promotions/backstage-plugin-promotions-common/internal';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { POLL_MS } from '../router/routes/logs';
 import { defineAction } from './defineAction';

@@ -1,4 +1,4 @@
-import { toEntityFilter } from '@promotions/backstage-plugin-promotions-common/engine';
+import { toEntityFilter } from '@promotions/backstage-plugin-promotions-common/internal';
 import { z } from 'zod';
 import { entities } from '../../engine/administration/schemas';
 import { CHAT_FORMATS } from '../../integrations/notifications/chatFormats';

@@ -1,5 +1,5 @@
 import { Config } from '@backstage/config';
-import { ConfigError } from '@promotions/backstage-plugin-promotions-node/engine';
+import { ConfigError } from '@promotions/backstage-plugin-promotions-node/internal';
 import {
   DAY,
   HOUR,

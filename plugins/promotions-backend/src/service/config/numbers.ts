@@ -1,6 +1,6 @@
 import { Config } from '@backstage/config';
 import { readDuration } from '@promotions/backstage-plugin-promotions-node';
-import { ConfigError } from '@promotions/backstage-plugin-promotions-node/engine';
+import { ConfigError } from '@promotions/backstage-plugin-promotions-node/internal';
 
 /** A configurable number, or a duration in milliseconds. */
 export interface NumberSetting {

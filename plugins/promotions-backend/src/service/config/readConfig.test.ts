@@ -1,5 +1,5 @@
 import { ConfigReader } from '@backstage/config';
-import { rulesFor } from '@promotions/backstage-plugin-promotions-common/engine';
+import { rulesFor } from '@promotions/backstage-plugin-promotions-common/internal';
 import { policyWarnings } from './rules';
 import { readConfig } from './readConfig';
 

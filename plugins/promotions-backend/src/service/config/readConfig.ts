@@ -7,10 +7,10 @@ import {
 import {
   ParseGatesOptions,
   toEntityFilter,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { workingDirectory } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
-import { ConfigError } from '@promotions/backstage-plugin-promotions-node/engine';
+import { ConfigError } from '@promotions/backstage-plugin-promotions-node/internal';
 import { PUSH_TOPICS } from '../../catalog/RepositoryPushes';
 import { Contacts } from '../../engine/administration/rules';
 import { check, entities, host } from '../../engine/administration/schemas';

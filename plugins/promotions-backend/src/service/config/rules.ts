@@ -3,8 +3,8 @@ import {
   Freeze,
   Policy,
 } from '@promotions/backstage-plugin-promotions-common';
-import { ParseGatesOptions } from '@promotions/backstage-plugin-promotions-common/engine';
-import { ConfigError } from '@promotions/backstage-plugin-promotions-node/engine';
+import { ParseGatesOptions } from '@promotions/backstage-plugin-promotions-common/internal';
+import { ConfigError } from '@promotions/backstage-plugin-promotions-node/internal';
 import {
   EnvironmentFields,
   FreezeFields,

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { ConfigError } from '@promotions/backstage-plugin-promotions-node/engine';
+import { ConfigError } from '@promotions/backstage-plugin-promotions-node/internal';
 
 /** Names must be usable in an expression as `secrets.<name>`. */
 const NAME_PATTERN = /^[A-Za-z][A-Za-z0-9_]*$/;

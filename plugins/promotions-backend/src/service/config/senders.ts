@@ -2,7 +2,7 @@ import { Config } from '@backstage/config';
 import { parseEntityRef } from '@backstage/catalog-model';
 import { apiLimits } from '@promotions/backstage-plugin-promotions-common';
 import { z } from 'zod';
-import { ConfigError } from '@promotions/backstage-plugin-promotions-node/engine';
+import { ConfigError } from '@promotions/backstage-plugin-promotions-node/internal';
 import { entities } from '../../engine/administration/schemas';
 import { ask } from './ask';
 import {

@@ -4,7 +4,7 @@ import {
   didYouMean,
   suggest,
   windowWarnings,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { RESERVED_KEY } from '../../permissions/policy/settings';
 import { HISTORY, LIMITS, OUTBOX } from './limits';
 import { EVENTS } from './senders';

@@ -2,7 +2,7 @@ import { Config } from '@backstage/config';
 import { ConfigSources } from '@backstage/config-loader';
 import { JsonValue } from '@backstage/types';
 import { InputError } from '@backstage/errors';
-import { isRecord } from '@promotions/backstage-plugin-promotions-common/engine';
+import { isRecord } from '@promotions/backstage-plugin-promotions-common/internal';
 
 /** Cannot occur in the name or value of an environment variable. */
 const MARKER = '\0';

@@ -9,7 +9,7 @@ import {
 import {
   parseForEntity,
   takesPromotions,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import pLimit from 'p-limit';
 import { toStoredEntity } from '../../database/pipelines/storedEntity';
 import { readRules } from '../../engine/administration/rules';

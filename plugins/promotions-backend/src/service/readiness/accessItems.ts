@@ -1,4 +1,4 @@
-import { SYNC_STEPS } from '@promotions/backstage-plugin-promotions-common/engine';
+import { SYNC_STEPS } from '@promotions/backstage-plugin-promotions-common/internal';
 import { DeclaredPush } from '../../execution/desiredState/declaredPushes';
 import { CheckResult } from '../../execution/preflight/findProblems';
 import { FileCheck } from '../../execution/preview/fileCheck';

@@ -1,5 +1,5 @@
 import { Stage } from '@promotions/backstage-plugin-promotions-common';
-import { AccessProblem } from '@promotions/backstage-plugin-promotions-common/engine';
+import { AccessProblem } from '@promotions/backstage-plugin-promotions-common/internal';
 import { ok, open, Outcome } from './items';
 import { Subject } from './nextVersion';
 

@@ -6,13 +6,13 @@ import {
 import {
   displayVersion,
   findExcludedTags,
-  freightId,
   mainOrigins,
   memberDecisions,
   originName,
   suggestFreight,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { isDeepStrictEqual } from 'node:util';
+import { freightId } from '../../planner/versions/freightId';
 import { AccessSubject } from '../../engine/administration/rules';
 import { EngineSnapshot, querySnapshot } from '../../engine/changePipeline';
 import { CheckedPipeline } from '../../execution/preflight/findProblems';

@@ -1,14 +1,17 @@
-import { Freight, Stage } from '@promotions/backstage-plugin-promotions-common';
 import {
+  Freight,
+  Stage,
   artifactVersion,
+  VersionField,
+} from '@promotions/backstage-plugin-promotions-common';
+import {
   baseName,
   displayVersion,
   imagesIn,
   isFileHash,
   readServing,
   readVersionFacts,
-  VersionField,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { DeclaredPush } from '../../execution/desiredState/declaredPushes';
 import { Files, withValues } from '../../execution/desiredState/fieldValues';
 import { Subject } from './nextVersion';

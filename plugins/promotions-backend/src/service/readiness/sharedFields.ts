@@ -2,7 +2,7 @@ import { Stage } from '@promotions/backstage-plugin-promotions-common';
 import {
   fieldId,
   isSameBranch,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { DeclaredPush } from '../../execution/desiredState/declaredPushes';
 
 /** Describes the other stages that have their version in a field that this stage writes. */

@@ -3,7 +3,7 @@ import {
   AuditorServiceCreateEventOptions,
 } from '@backstage/backend-plugin-api';
 import { JsonObject } from '@backstage/types';
-import { Operation } from '@promotions/backstage-plugin-promotions-common/engine';
+import { Operation } from '@promotions/backstage-plugin-promotions-common/internal';
 import { audited } from '../../lib/audit';
 import { Caller } from '../../permissions/Caller';
 import { buildAuditMeta, SentRequest } from './auditMeta';

@@ -1,7 +1,7 @@
 import {
   Operation,
   operations,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { z } from 'zod';
 import { buildAuditMeta, UNAUDITED_FIELDS } from './auditMeta';
 

@@ -2,7 +2,7 @@ import { JsonObject } from '@backstage/types';
 import {
   isRecord,
   Operation,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 
 /** A request that has passed its operation's schemas, as the caller sent it. */
 export interface SentRequest {

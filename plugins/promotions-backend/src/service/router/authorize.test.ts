@@ -7,7 +7,7 @@ import {
 import {
   Operation,
   operations,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { ALLOW, createTestApi, DENY } from '@promotions/testkit/api';
 import { describeSqlite } from '@promotions/testkit/databases';
 import {

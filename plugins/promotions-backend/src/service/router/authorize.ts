@@ -13,7 +13,7 @@ import {
 import {
   Operation,
   PermissionCheck,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { Actor } from '../../engine/callers';
 import { boardPermissions, Caller } from '../../permissions/Caller';
 import { PromotionsPermission } from '../../permissions/CallerSources';

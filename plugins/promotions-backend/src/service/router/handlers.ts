@@ -2,7 +2,7 @@ import {
   Operation,
   operations,
   OperationTypes,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { PipelineLookup } from '../../catalog/PipelineLookup';
 import { Templates } from '../../catalog/templates/createTemplates';
 import { Engine } from '../../engine/createEngine';

@@ -6,7 +6,7 @@ import {
 import {
   Operation,
   OperationTypes,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { Caller } from '../../permissions/Caller';
 import { VisiblePipeline } from '../../permissions/visibility';
 import { RouterStore } from './store';

@@ -12,7 +12,7 @@ import {
 import {
   operations,
   PermissionCheck,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { confirmationRefusal } from '../../catalog/identity/permissions';
 import { withFreightIds } from '../../engine/queries/resolveFreight';
 import { assertMayLift, assertMayReject } from '../../permissions/rejections';

@@ -1,5 +1,5 @@
 import { HttpAuthService } from '@backstage/backend-plugin-api';
-import { Operation } from '@promotions/backstage-plugin-promotions-common/engine';
+import { Operation } from '@promotions/backstage-plugin-promotions-common/internal';
 import { Request, Router } from 'express';
 import { parseRequest } from '../../lib/http/parse';
 import { Authorizer } from '../../permissions/Authorizer';

@@ -3,7 +3,7 @@ import {
   Operation,
   operations,
   VERSION_HEADER,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import express, { Router } from 'express';
 import PromiseRouter from 'express-promise-router';
 import { CatalogMonitor } from '../../catalog/CatalogMonitor';

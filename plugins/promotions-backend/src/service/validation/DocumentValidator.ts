@@ -16,8 +16,8 @@ import {
   editorSchema,
   validateDocument,
   withExcerpts,
-} from '@promotions/backstage-plugin-promotions-common/engine';
-import { ResultCache } from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
+import { ResultCache } from '@promotions/backstage-plugin-promotions-node/internal';
 import { hash } from 'node:crypto';
 import { DocumentFilesOptions } from '../../catalog/DocumentFiles';
 import { CatalogReader, findEntity } from '../../catalog/entities';

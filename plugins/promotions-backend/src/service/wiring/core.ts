@@ -1,6 +1,6 @@
 import { ScmIntegrations } from '@backstage/integration';
 import { ensurePrivateDirectory } from '@promotions/backstage-plugin-promotions-node';
-import { setTemporaryDirectory } from '@promotions/backstage-plugin-promotions-node/engine';
+import { setTemporaryDirectory } from '@promotions/backstage-plugin-promotions-node/internal';
 import { CatalogMonitor } from '../../catalog/CatalogMonitor';
 import { CatalogPeople } from '../../catalog/people';
 import { ChangeReader } from '../../integrations/changes/ChangeReader';

@@ -1,4 +1,4 @@
-import { bitbucketServerBaseUrl } from '@promotions/backstage-plugin-promotions-node/engine';
+import { bitbucketServerBaseUrl } from '@promotions/backstage-plugin-promotions-node/internal';
 import { PipelineCatalog } from '../../catalog';
 import { PipelineLookup } from '../../catalog/PipelineLookup';
 import { RepositoryPushes } from '../../catalog/RepositoryPushes';

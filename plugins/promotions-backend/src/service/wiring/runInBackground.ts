@@ -1,4 +1,4 @@
-import { resultWithin } from '@promotions/backstage-plugin-promotions-node/engine';
+import { resultWithin } from '@promotions/backstage-plugin-promotions-node/internal';
 import { watchDeliveryMetrics } from '../../fleet/delivery/watchDeliveryMetrics';
 import { dueWork } from '../../queue/dueWork';
 import { workHandlers } from './workHandlers';

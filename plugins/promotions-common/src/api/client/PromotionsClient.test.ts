@@ -1,5 +1,5 @@
 import { ResponseError } from '@backstage/errors';
-import { PromotionRefusedError } from '../index';
+import { PromotionRefusedError } from '..';
 import { Decision } from '../../model';
 import { PromotionsClient } from './PromotionsClient';
 

@@ -17,9 +17,7 @@ import { stageOperations } from './stages';
 import { templateOperations } from './templates';
 import { validationOperations } from './validation';
 
-export type { Operation, OperationAccess, OperationTypes } from './operation';
-export type { PermissionCheck } from './PermissionCheck';
-
+export type { Operation, OperationTypes } from './operation';
 /** All REST API operations, keyed by id. */
 export const operations = {
   ...pipelineOperations,

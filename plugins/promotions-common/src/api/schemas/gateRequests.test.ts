@@ -5,7 +5,7 @@ import {
   overrideRequestSchema,
   policyRequestSchema,
   reportConditionSchema,
-} from './index';
+} from '.';
 import { gateSchema } from '../../model/gateSchemas';
 
 const huge = 'a'.repeat(100_000);

@@ -5,7 +5,7 @@ import {
   deploymentEventSchema,
   rejectFreightSchema,
   updateFreightSchema,
-} from './index';
+} from '.';
 
 const commit = {
   kind: 'commit',

@@ -89,7 +89,7 @@ export function whyReplaced(
  * Returns the stage's targets that fail `hasFreight`, if fewer than the
  * required number remain. A target that has never reported remains.
  */
-export function lostTargets(
+function lostTargets(
   stage: Stage,
   targets: TargetState[],
   hasFreight: (state: TargetState) => boolean,

@@ -1,4 +1,4 @@
-import { aPromotion } from '../../__testUtils__/builders';
+import { aPromotion } from '@promotions/testkit/snapshots';
 import { Promotion, StageRun } from '../../model';
 import { releaseOutcome, releaseRun } from './release';
 

@@ -1,4 +1,4 @@
-import { aSnapshot, aStage } from '../../__testUtils__/builders';
+import { aSnapshot, aStage } from '@promotions/testkit/snapshots';
 import { StageRun, StageTask, TaskPhase } from '../../model';
 import { at, ENTERED } from './__testUtils__/deployed';
 import { canAbort, canRerun, rerunOf } from './rerun';

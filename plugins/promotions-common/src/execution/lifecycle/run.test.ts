@@ -1,4 +1,4 @@
-import { minutesAgo } from '../../__testUtils__/builders';
+import { minutesAgo } from '@promotions/testkit/snapshots';
 import { FreightStatus, StageRun, StageTask, TaskState } from '../../model';
 import { at, ENTERED, stage, target } from './__testUtils__/deployed';
 import { aggregatePhase, aggregateRun } from './phase';

@@ -1,5 +1,9 @@
-import { aRequest, aStage, someFreight } from '../../__testUtils__/builders';
-import { minutesAgo } from '../../__testUtils__/builders';
+import {
+  aRequest,
+  aStage,
+  someFreight,
+  minutesAgo,
+} from '@promotions/testkit/snapshots';
 import { OriginReport, TargetReport, TargetState } from '../../model';
 import { reportAbout } from '../../serving';
 import { driftOf, withoutDrift, withReport } from './targetReports';

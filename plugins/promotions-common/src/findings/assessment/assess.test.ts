@@ -1,5 +1,3 @@
-import { listFailures } from '../../execution/releases';
-import { QUESTIONS } from '../../model';
 import {
   aCommit,
   afterSyncs,
@@ -7,8 +5,15 @@ import {
   OWN_SYNC,
   RELEASE_COMMIT,
   Sync,
-} from '../__testUtils__/changes';
-import { at, down, health, prod, run, UNHEALTHY } from '../__testUtils__/facts';
+  at,
+  down,
+  health,
+  prod,
+  run,
+  UNHEALTHY,
+} from '@promotions/testkit/snapshots';
+import { listFailures } from '../../execution/releases';
+import { QUESTIONS } from '../../model';
 import { StageFacts } from '../stageFacts';
 import { assessRollback } from './assess';
 

@@ -3,7 +3,7 @@ import { formatList, parenthetical, sentence } from '../../lib/sentences';
 import { FINDINGS, Investigation, QUESTIONS } from '../../model';
 import { memberDecisions } from '../../rules/decision';
 import { driftCause } from '../../rules/desired';
-import { rolledBackBy } from '../../rules/rollbackMarks';
+import { rolledBackBy } from '../../versions/rollbackPromotion';
 import { setNameIn } from '../../versions';
 import {
   describeArrival,

@@ -1,4 +1,4 @@
-import { at, prod } from '../__testUtils__/facts';
+import { at, prod } from '@promotions/testkit/snapshots';
 import { listHistories } from './arrivals';
 
 const synced = (application: string, target?: string) => ({

@@ -7,7 +7,7 @@ import {
   minutesAgo,
   NOW,
   someFreight,
-} from '../../__testUtils__/builders';
+} from '@promotions/testkit/snapshots';
 import { FreightRequest, FreightStatus } from '../../model';
 import { evaluateAvailability } from './evaluateAvailability';
 

@@ -8,7 +8,7 @@ import {
   NOW,
   someFreight,
   verifiedIn,
-} from '../../__testUtils__/builders';
+} from '@promotions/testkit/snapshots';
 import { FreightRequest, FreightStatus, RequirementStatus } from '../../model';
 import { evaluateAvailability } from './evaluateAvailability';
 

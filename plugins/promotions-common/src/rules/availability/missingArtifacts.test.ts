@@ -1,4 +1,4 @@
-import { aStage } from '../../__testUtils__/builders';
+import { aStage } from '@promotions/testkit/snapshots';
 import { Artifact } from '../../model';
 import { deploysCommits } from './missingArtifacts';
 

@@ -6,7 +6,7 @@ import {
   minutesAgo,
   NOW,
   someFreight,
-} from '../../__testUtils__/builders';
+} from '@promotions/testkit/snapshots';
 import {
   AvailabilityStrategy,
   FreightRequest,

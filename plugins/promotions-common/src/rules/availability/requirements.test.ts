@@ -7,7 +7,7 @@ import {
   NOW,
   someFreight,
   verifiedIn,
-} from '../../__testUtils__/builders';
+} from '@promotions/testkit/snapshots';
 import { FreightRequest, FreightStatus } from '../../model';
 import { evaluateAvailability } from './evaluateAvailability';
 import { requiredUpstreams } from './strategy';

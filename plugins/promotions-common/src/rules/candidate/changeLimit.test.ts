@@ -6,7 +6,7 @@ import {
   NOW,
   someFreight,
   verifiedIn,
-} from '../../__testUtils__/builders';
+} from '@promotions/testkit/snapshots';
 import { Artifact, Stage } from '../../model';
 import { whyOverChangeLimit } from './changeLimit';
 import { selectCandidates } from './selectCandidates';

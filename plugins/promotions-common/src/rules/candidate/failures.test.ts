@@ -5,7 +5,7 @@ import {
   minutesAgo,
   NOW,
   someFreight,
-} from '../../__testUtils__/builders';
+} from '@promotions/testkit/snapshots';
 import { PipelineSnapshot, StageRun } from '../../model';
 import { stageFailures } from './failures';
 import { suggestFreight } from './suggestFreight';

@@ -1,4 +1,7 @@
-import { isRollbackPromotion, promotionPhrase } from '../rollbackMarks';
+import {
+  isRollbackPromotion,
+  promotionPhrase,
+} from '../../versions/rollbackPromotion';
 import { decideTogether } from '../decision/together';
 import { whyProtected } from '../desired';
 import { displayVersion, versionsIn, mainOrigins } from '../../versions';

@@ -4,7 +4,7 @@ import {
   minutesAgo,
   NOW,
   someFreight,
-} from '../../__testUtils__/builders';
+} from '@promotions/testkit/snapshots';
 import { StepDefinition } from '../../model';
 import { suggestFreight } from './suggestFreight';
 

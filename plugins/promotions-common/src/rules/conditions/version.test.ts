@@ -1,4 +1,4 @@
-import { aCondition, aStage } from '../../__testUtils__/builders';
+import { aCondition, aStage } from '@promotions/testkit/snapshots';
 import {
   ConditionWatch,
   CurrentFreight,

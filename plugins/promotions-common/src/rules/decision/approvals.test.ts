@@ -1,4 +1,4 @@
-import { aSnapshot } from '../../__testUtils__/builders';
+import { aSnapshot } from '@promotions/testkit/snapshots';
 import { Promotion } from '../../model';
 import { hasApprovalExpired, isSelfApproval, requesterOf } from './approvals';
 

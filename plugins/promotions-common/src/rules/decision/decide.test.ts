@@ -11,7 +11,7 @@ import {
   NOW,
   someFreight,
   verifiedIn,
-} from '../../__testUtils__/builders';
+} from '@promotions/testkit/snapshots';
 import {
   Condition,
   Decision,

@@ -9,7 +9,7 @@ import {
   NOW,
   someFreight,
   verifiedIn,
-} from '../../__testUtils__/builders';
+} from '@promotions/testkit/snapshots';
 import { Gate, Override } from '../../model';
 import { createDecider, createEligibility } from './decide';
 import { gateFingerprint } from './fingerprint';

@@ -1,4 +1,4 @@
-import { aPromotion } from '../../__testUtils__/builders';
+import { aPromotion } from '@promotions/testkit/snapshots';
 import { Decision, Gate, Requirement } from '../../model';
 import { hideStages, NamedStage, stagesOfGate } from './hideStages';
 

@@ -8,7 +8,7 @@ import {
   NOW,
   someFreight,
   verifiedIn,
-} from '../../__testUtils__/builders';
+} from '@promotions/testkit/snapshots';
 import { createDecider } from './decide';
 
 const PROD = aStage('prod', { freight: [aRequest({ stages: ['staging'] })] });

@@ -5,7 +5,7 @@ import {
   RequirementKind,
 } from '../../model';
 import { listAccessProblems } from '../gates/access';
-import { isRollbackPromotion } from '../rollbackMarks';
+import { isRollbackPromotion } from '../../versions/rollbackPromotion';
 import { FreightEvaluator, stageEvaluators } from './evaluate';
 import { nextChange } from './instants';
 import {

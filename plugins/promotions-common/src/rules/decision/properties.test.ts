@@ -1,6 +1,5 @@
 import * as fc from 'fast-check';
-import { propertyRuns } from '../../__testUtils__/propertyRuns';
-import { MINUTE, NOW } from '../../__testUtils__/builders';
+import { propertyRuns, MINUTE, NOW } from '@promotions/testkit/snapshots';
 import { Decision, PipelineSnapshot } from '../../model';
 import { World, worlds } from './__testUtils__/worlds';
 import { createDecider, createEligibility, decide } from './decide';

@@ -5,7 +5,7 @@ import {
   minutesAgo,
   NOW,
   someFreight,
-} from '../../__testUtils__/builders';
+} from '@promotions/testkit/snapshots';
 import { Approval, Promotion } from '../../model';
 import { createDecider, decide } from './decide';
 

@@ -1,4 +1,4 @@
-import { NOW } from '../../__testUtils__/builders';
+import { NOW } from '@promotions/testkit/snapshots';
 import { windowStatus } from '../gates/window';
 import { Requirement } from '../../model';
 import { aGateContext } from './__testUtils__/gateContext';

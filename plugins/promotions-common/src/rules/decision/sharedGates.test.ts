@@ -1,4 +1,4 @@
-import { MINUTE, minutesAgo, NOW } from '../../__testUtils__/builders';
+import { MINUTE, minutesAgo, NOW } from '@promotions/testkit/snapshots';
 import { GateResult } from '../gates/GateRule';
 import { Override } from '../../model';
 import { toInstant } from '../../lib/time/instant';

@@ -5,7 +5,7 @@ import {
   minutesAgo,
   NOW,
   someFreight,
-} from '../../__testUtils__/builders';
+} from '@promotions/testkit/snapshots';
 import { Freeze, Gate, PipelineSnapshot } from '../../model';
 import { decide } from './decide';
 import { freezeFingerprint, gateFingerprint } from './fingerprint';

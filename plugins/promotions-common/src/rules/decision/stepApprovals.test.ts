@@ -4,7 +4,7 @@ import {
   aStage,
   minutesAgo,
   NOW,
-} from '../../__testUtils__/builders';
+} from '@promotions/testkit/snapshots';
 import {
   Approval,
   ApprovalStep,

@@ -8,7 +8,7 @@ import {
   minutesAgo,
   NOW,
   someFreight,
-} from '../../__testUtils__/builders';
+} from '@promotions/testkit/snapshots';
 import { Condition, ConditionGate, PipelineSnapshot } from '../../model';
 import { evaluateStepCondition, StepConditionQuery } from './stepConditions';
 

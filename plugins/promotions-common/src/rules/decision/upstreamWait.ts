@@ -1,7 +1,7 @@
 import { Decision, Promotion } from '../../model';
 import { memberDecisions } from '../memberDecisions';
 import { listCautions } from '../objections';
-import { isRollbackPromotion } from '../rollbackMarks';
+import { isRollbackPromotion } from '../../versions/rollbackPromotion';
 
 /** The `gate` of a merge blocker for {@link awaitsUpstream}, which needs no override. */
 export const UPSTREAM_WAIT = 'upstream:failing';

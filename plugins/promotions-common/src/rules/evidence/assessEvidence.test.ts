@@ -4,7 +4,7 @@ import {
   aStage,
   minutesAgo,
   someFreight,
-} from '../../__testUtils__/builders';
+} from '@promotions/testkit/snapshots';
 import {
   Condition,
   ConditionWatch,

@@ -3,7 +3,7 @@ import {
   MINUTE,
   minutesAgo,
   NOW,
-} from '../../__testUtils__/builders';
+} from '@promotions/testkit/snapshots';
 import { aGateContext } from '../decision/__testUtils__/gateContext';
 import { gateFingerprint } from '../decision/fingerprint';
 import { CheckAnswer, CheckGate, PipelineSnapshot } from '../../model';

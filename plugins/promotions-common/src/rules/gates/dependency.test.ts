@@ -1,4 +1,4 @@
-import { minutesAgo } from '../../__testUtils__/builders';
+import { minutesAgo } from '@promotions/testkit/snapshots';
 import { aGateContext } from '../decision/__testUtils__/gateContext';
 import { DependencyGate, DependencyState } from '../../model';
 import { dependencyRule } from './dependency';

@@ -1,4 +1,4 @@
-import { HOUR } from '../../__testUtils__/builders';
+import { HOUR } from '@promotions/testkit/snapshots';
 import { aGateContext } from '../decision/__testUtils__/gateContext';
 import { Freeze } from '../../model';
 import { freezeRule } from './freeze';

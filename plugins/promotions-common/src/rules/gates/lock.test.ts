@@ -3,7 +3,7 @@ import {
   aPromotion,
   minutesAgo,
   someFreight,
-} from '../../__testUtils__/builders';
+} from '@promotions/testkit/snapshots';
 import { aGateContext } from '../decision/__testUtils__/gateContext';
 import { HeldLock, PipelineSnapshot } from '../../model';
 import { STEPS_THAT_WAIT_FOR_MERGE } from '../../execution/steps/phase';

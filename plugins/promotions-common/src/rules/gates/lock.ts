@@ -1,4 +1,4 @@
-import { promotionPhrase } from '../rollbackMarks';
+import { promotionPhrase } from '../../versions/rollbackPromotion';
 import { displayVersion } from '../../versions';
 import { HeldLock, LockGate } from '../../model';
 import {

@@ -1,4 +1,4 @@
-import { aRequest, aStage, minutesAgo } from '../../__testUtils__/builders';
+import { aRequest, aStage, minutesAgo } from '@promotions/testkit/snapshots';
 import { aGateContext } from '../decision/__testUtils__/gateContext';
 import { StageRun, StageTask } from '../../model';
 import { noUpstreamFailureRule } from './noUpstreamFailure';

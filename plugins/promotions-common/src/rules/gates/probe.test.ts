@@ -1,4 +1,4 @@
-import { HOUR, MINUTE, minutesAgo, NOW } from '../../__testUtils__/builders';
+import { HOUR, MINUTE, minutesAgo, NOW } from '@promotions/testkit/snapshots';
 import {
   anApproval,
   aGateContext,

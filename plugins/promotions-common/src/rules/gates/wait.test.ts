@@ -1,4 +1,4 @@
-import { HOUR, MINUTE, minutesAgo, NOW } from '../../__testUtils__/builders';
+import { HOUR, MINUTE, minutesAgo, NOW } from '@promotions/testkit/snapshots';
 import { aGateContext } from '../decision/__testUtils__/gateContext';
 import { waitRule } from './wait';
 

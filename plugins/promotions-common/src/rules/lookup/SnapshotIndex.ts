@@ -16,7 +16,8 @@ import {
   Stage,
   StageRun,
 } from '../../model';
-import { markOf, rolledBackBy } from '../rollbackMarks';
+import { markOf } from '../rollbackMarks';
+import { rolledBackBy } from '../../versions/rollbackPromotion';
 import { compareText } from '../../lib/time/instant';
 import { Approvers, resolveApprovers } from './approvers';
 import {

@@ -5,7 +5,7 @@ import {
   aStage,
   minutesAgo,
   someFreight,
-} from '../../__testUtils__/builders';
+} from '@promotions/testkit/snapshots';
 import { Promotion } from '../../model';
 import { objectionsInStatus, objectionsTo } from './objections';
 

@@ -6,7 +6,7 @@ import {
   selectsVersion,
 } from '../../versions';
 import { artifactKeys } from '../../versions/sameRelease';
-import { rolledBackBy } from '../rollbackMarks';
+import { rolledBackBy } from '../../versions/rollbackPromotion';
 import { freightById, rolledBackIds } from '../lookup/lists';
 import { SnapshotIndex, StageRollback } from '../lookup/SnapshotIndex';
 import { desiredStatesOf, readGiven } from '../../serving';

@@ -1,7 +1,7 @@
 import { compareInstants } from '../../lib/time/instant';
 import { PipelineSnapshot, Promotion } from '../../model';
 import { snapshotIndex } from '../lookup/SnapshotIndex';
-import { isRollbackPromotion } from '../rollbackMarks';
+import { isRollbackPromotion } from '../../versions/rollbackPromotion';
 import { Effects, EFFECTS } from './effects';
 import { toWarnings } from './messages';
 import { Objection, objectionsTo } from './objections';

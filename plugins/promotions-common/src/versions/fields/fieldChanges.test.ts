@@ -1,4 +1,4 @@
-import { aSnapshot, aStage, someFreight } from '../../__testUtils__/builders';
+import { aSnapshot, aStage, someFreight } from '@promotions/testkit/snapshots';
 import { VersionField } from '../../model';
 import { fieldChanges } from './fieldChanges';
 import { versionsHeld } from './versionsHeld';

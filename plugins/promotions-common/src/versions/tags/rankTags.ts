@@ -1,4 +1,4 @@
-import { isInVersionRange, readVersion } from '../index';
+import { isInVersionRange, readVersion } from '..';
 import { ArtifactOrder } from '../../model';
 import { compareText } from '../../lib/time/instant';
 import { LeftOut } from './exclusions';

@@ -19,7 +19,7 @@ import { memberDecisions } from '../../rules/decision';
 import { failsUpstream } from '../../rules/decision/upstreamWait';
 import { unpromotedInGit } from '../../rules/desired';
 import { listCautions, warningsToForce } from '../../rules/objections';
-import { isRollbackPromotion } from '../../rules/rollbackMarks';
+import { isRollbackPromotion } from '../../versions/rollbackPromotion';
 import { setNameIn } from '../../versions';
 import { heldName } from '../../serving';
 import { awaitedStages } from './awaitedStages';

@@ -4,7 +4,7 @@ import { released } from '../../findings/projections';
 import { FindingKind, KnownFinding } from '../../model';
 import { ExplanationStatus, RootCauseKind } from '../../model/findingTraits';
 import { driftedTargets } from '../../rules/desired';
-import { rolledBackBy } from '../../rules/rollbackMarks';
+import { rolledBackBy } from '../../versions/rollbackPromotion';
 import { compareFreight } from '../../versions';
 import { replacedVersion } from '../../serving';
 import { factsOnBoard, FindingsBoard, findingsOf } from './boardFindings';

@@ -9,11 +9,13 @@ import {
 import {
   investigate,
   PipelineSnapshot,
-  stageFacts,
-  stageFindings,
   toServingView,
   StageFacts,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
+import {
+  stageFacts,
+  stageFindings,
+} from '@promotions/backstage-plugin-promotions-backend/planner';
 import { makeStep } from './promotion';
 
 const PUSH = { id: 'push', uses: 'git-push', with: {} } as StepDefinition;

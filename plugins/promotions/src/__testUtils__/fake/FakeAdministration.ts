@@ -13,7 +13,7 @@ import {
 import {
   operations,
   parseGates,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { NotFoundError } from '@backstage/errors';
 import { FakeBoards } from './FakeBoards';
 

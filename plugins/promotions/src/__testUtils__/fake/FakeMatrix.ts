@@ -13,7 +13,7 @@ import {
   FindingKind,
   FINDINGS,
   isProblem,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { ago } from '../build';
 
 /** @param given - `kind` is that of the first finding, and defaults to the state */

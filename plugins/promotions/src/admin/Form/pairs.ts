@@ -1,4 +1,4 @@
-import { isRecord } from '@promotions/backstage-plugin-promotions-common/engine';
+import { isRecord } from '@promotions/backstage-plugin-promotions-common/pages';
 
 /** One row of a key-value editor. */
 export interface Pair {

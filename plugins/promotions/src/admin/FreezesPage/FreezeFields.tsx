@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { TimeWindowDocument } from '@promotions/backstage-plugin-promotions-common/engine';
+import { TimeWindowDocument } from '@promotions/backstage-plugin-promotions-common';
 import { useTexts } from '../../texts/useTexts';
 import { FreezeDraft, withStart } from './createFreeze';
 import { Field, fieldOf, itemsOf } from '../Form/field';

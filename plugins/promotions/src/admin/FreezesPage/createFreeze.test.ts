@@ -1,4 +1,4 @@
-import { NAME_PATTERN } from '@promotions/backstage-plugin-promotions-common/engine';
+import { NAME_PATTERN } from '@promotions/backstage-plugin-promotions-common/internal';
 import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
 import { createFreeze } from './createFreeze';
 

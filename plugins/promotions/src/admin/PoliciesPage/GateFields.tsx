@@ -1,8 +1,8 @@
 import {
   Gate,
   GateDocument,
+  TimeWindowDocument,
 } from '@promotions/backstage-plugin-promotions-common';
-import { TimeWindowDocument } from '@promotions/backstage-plugin-promotions-common/engine';
 import { useTexts } from '../../texts/useTexts';
 import { Field, fieldOf, orEmpty } from '../Form/field';
 import { pairsToSettings, settingsToPairs } from '../Form/pairs';

@@ -3,7 +3,7 @@ import { Policy } from '@promotions/backstage-plugin-promotions-common';
 import {
   DEFAULT_ROLLBACK_TRIGGERS,
   ROLLBACK_TRIGGERS,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/pages';
 import { useLanguage } from '../../texts/useLanguage';
 import { useTexts } from '../../texts/useTexts';
 import { durationText } from '../../model/time';

@@ -3,7 +3,7 @@ import {
   DEFAULT_ROLLBACK_TRIGGERS,
   ROLLBACK_TRIGGERS,
   RollbackTrigger,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/pages';
 import { useTexts } from '../../texts/useTexts';
 import { Group } from '../Form';
 import { Field } from '../Form/field';

@@ -3,7 +3,7 @@ import { Checkbox } from '@backstage/ui';
 import {
   scheduleProblem,
   windowWarnings,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/pages';
 import { useLanguage } from '../../texts/useLanguage';
 import { useTexts } from '../../texts/useTexts';
 import { Field } from '../Form/field';

@@ -1,5 +1,5 @@
 import { Radio, RadioGroup } from '@backstage/ui';
-import { TimeWindowDocument } from '@promotions/backstage-plugin-promotions-common/engine';
+import { TimeWindowDocument } from '@promotions/backstage-plugin-promotions-common';
 import { useTexts } from '../../texts/useTexts';
 import { Field, fieldOf } from '../Form/field';
 import {

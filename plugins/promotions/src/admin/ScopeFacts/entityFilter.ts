@@ -1,5 +1,5 @@
 import { JsonObject, JsonValue } from '@backstage/types';
-import { isRecord } from '@promotions/backstage-plugin-promotions-common/engine';
+import { isRecord } from '@promotions/backstage-plugin-promotions-common/pages';
 
 /** A catalog filter predicate. Undefined matches all entities. */
 export type Predicate = JsonValue | undefined;

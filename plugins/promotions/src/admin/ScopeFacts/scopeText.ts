@@ -1,5 +1,5 @@
 import { JsonObject } from '@backstage/types';
-import { isRecord } from '@promotions/backstage-plugin-promotions-common/engine';
+import { isRecord } from '@promotions/backstage-plugin-promotions-common/pages';
 import { Texts } from '../../texts/useTexts';
 import {
   clausesOf,

@@ -1,4 +1,4 @@
-import { toEntityFilter } from '@promotions/backstage-plugin-promotions-common/engine';
+import { toEntityFilter } from '@promotions/backstage-plugin-promotions-common/internal';
 import { toForm, toRollout } from './rolloutForm';
 
 describe('rollout form', () => {

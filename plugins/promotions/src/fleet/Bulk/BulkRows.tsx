@@ -4,7 +4,7 @@ import { BulkRow } from '@promotions/backstage-plugin-promotions-common';
 import {
   memberDecisions,
   warningMessage,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/pages';
 import { BulkResult } from './useBulkRun';
 import { usePipelineHref } from '../../navigation/usePipelineHref';
 import { useRunHref } from '../../navigation/useRunHref';

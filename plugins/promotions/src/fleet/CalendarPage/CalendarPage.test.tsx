@@ -6,7 +6,7 @@ import {
   CalendarRule,
   Deployment,
 } from '@promotions/backstage-plugin-promotions-common';
-import { daysOfMonth } from '@promotions/backstage-plugin-promotions-common/engine';
+import { daysOfMonth } from '@promotions/backstage-plugin-promotions-common/internal';
 import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
 import { renderPage } from '../../__testUtils__/render';
 

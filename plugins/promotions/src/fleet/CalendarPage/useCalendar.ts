@@ -1,5 +1,5 @@
 import { useApi } from '@backstage/core-plugin-api';
-import { dateIn } from '@promotions/backstage-plugin-promotions-common/engine';
+import { dateIn } from '@promotions/backstage-plugin-promotions-common/pages';
 import { promotionsFleetApiRef } from '../../api';
 import { useQueryParams } from '../../navigation/useQueryParams';
 import { useFleetFilter } from '../../ui/FleetFilters/useFleetFilter';

@@ -1,5 +1,5 @@
 import { ChangeLogEntry } from '@promotions/backstage-plugin-promotions-common';
-import { CsvRows } from '@promotions/backstage-plugin-promotions-common/engine';
+import { CsvRows } from '@promotions/backstage-plugin-promotions-common/pages';
 import { Texts } from '../../texts/useTexts';
 import { statusOf } from './status';
 

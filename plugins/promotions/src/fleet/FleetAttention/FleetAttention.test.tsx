@@ -1,6 +1,6 @@
 import { act, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
-import { MatrixFinding } from '@promotions/backstage-plugin-promotions-common/engine';
+import { MatrixFinding } from '@promotions/backstage-plugin-promotions-common/internal';
 import { guardedBoard } from '../../__testUtils__/boards';
 import { ago, makeInboxItem, makePromotion } from '../../__testUtils__/build';
 import {

@@ -8,7 +8,7 @@ import {
   isProblem,
   MatrixFinding,
   needsListing,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/pages';
 import { DAY } from '../../model/time';
 import { isRollback } from '../../promotion/ApprovalsPage/inbox';
 import { StagesInState } from './useStagesInState';

@@ -7,7 +7,7 @@ import {
 import {
   isRollbackPromotion,
   MatrixFinding,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/pages';
 import { Tone } from '../../model/tones';
 import { usePipelineHref } from '../../navigation/usePipelineHref';
 import { useInboxItem } from '../../promotion/ApprovalsPage/useInboxItem';

@@ -8,7 +8,7 @@ import {
   MatrixState,
   matrixStatesOf,
   pipelineStatesOf,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/pages';
 import { promotionsFleetApiRef } from '../../api';
 import { Polled, usePolling } from '../../data/usePolling';
 

@@ -7,7 +7,7 @@ import {
   Decision,
   MatrixRow,
 } from '@promotions/backstage-plugin-promotions-common';
-import { isOpen } from '@promotions/backstage-plugin-promotions-common/engine';
+import { isOpen } from '@promotions/backstage-plugin-promotions-common/pages';
 import { useBoard } from '../../pipeline/board/useBoard';
 import { usePipelineHref } from '../../navigation/usePipelineHref';
 import { useTexts } from '../../texts/useTexts';

@@ -6,7 +6,7 @@ import {
   MatrixColumn,
   MatrixStage,
 } from '@promotions/backstage-plugin-promotions-common';
-import { behindOf } from '@promotions/backstage-plugin-promotions-common/engine';
+import { behindOf } from '@promotions/backstage-plugin-promotions-common/pages';
 import { useFindingLabel } from '../../ui/useFindingTexts';
 import { TabState } from '../../navigation/useTabState';
 import { Texts, useTexts } from '../../texts/useTexts';

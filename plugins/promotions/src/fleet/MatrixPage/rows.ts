@@ -9,7 +9,7 @@ import {
   byUrgency,
   CsvRows,
   isProblem,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/pages';
 import { shortRef } from '../../model/fleetFilter';
 import { lastSegment } from '../../model/pipelineTitle';
 

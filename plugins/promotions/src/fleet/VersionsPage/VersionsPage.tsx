@@ -5,8 +5,8 @@ import { Button, TextField } from '@backstage/ui';
 import {
   CommitHit,
   VersionHit,
+  apiLimits,
 } from '@promotions/backstage-plugin-promotions-common';
-import { apiLimits } from '@promotions/backstage-plugin-promotions-common/engine';
 import { promotionsFleetApiRef } from '../../api';
 import { Pages, usePages } from '../../data/usePages';
 import { useTexts } from '../../texts/useTexts';

@@ -5,7 +5,7 @@ import { catalogApiMock } from '@backstage/plugin-catalog-react/testUtils';
 import {
   runToEnd,
   validateDocument,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { podinfo } from '../../__testUtils__/entity';
 import { softwareTemplateRouteRef } from '../../routes';
 import { AddPipeline } from './AddPipeline';

@@ -1,7 +1,7 @@
 import { useMemo, useState } from 'react';
 import { Button, Select, Text } from '@backstage/ui';
 import { Freight } from '@promotions/backstage-plugin-promotions-common';
-import { freightVersions } from '@promotions/backstage-plugin-promotions-common/engine';
+import { freightVersions } from '@promotions/backstage-plugin-promotions-common/pages';
 import { LiveBoard } from '../board/useBoard';
 import { useComparison } from '../../promotion/Changes/useChanges';
 import { useTexts } from '../../texts/useTexts';

@@ -11,7 +11,7 @@ import {
   BoardStage,
   FreightWithStatus,
 } from '@promotions/backstage-plugin-promotions-common';
-import { freightVersions } from '@promotions/backstage-plugin-promotions-common/engine';
+import { freightVersions } from '@promotions/backstage-plugin-promotions-common/pages';
 import { useTexts } from '../../texts/useTexts';
 import { useViewport } from '../../ui/useViewport';
 import { freightMarks } from './freightMarks';

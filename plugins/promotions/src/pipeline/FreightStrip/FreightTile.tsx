@@ -5,7 +5,7 @@ import {
 import {
   freightMadeAt,
   hasGeneratedAlias,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/pages';
 import { useTexts } from '../../texts/useTexts';
 import { freightAuthor, freightSubject } from '../../model/freightSubject';
 import { FreightMarks } from './freightMarks';

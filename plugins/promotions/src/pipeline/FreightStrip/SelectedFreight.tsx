@@ -15,7 +15,7 @@ import {
   isReleasedIn,
   describeMissingArtifacts,
   listMissingArtifacts,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/pages';
 import { promotionsApiRef } from '../../api';
 import { useAction } from '../../data/useAction';
 import { useActionAnalytics } from '../../data/useActionAnalytics';

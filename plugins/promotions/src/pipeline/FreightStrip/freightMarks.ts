@@ -2,7 +2,7 @@ import {
   BoardStage,
   FreightWithStatus,
 } from '@promotions/backstage-plugin-promotions-common';
-import { listMissingArtifacts } from '@promotions/backstage-plugin-promotions-common/engine';
+import { listMissingArtifacts } from '@promotions/backstage-plugin-promotions-common/pages';
 import { layoutStages } from '../board/layers';
 import { rolledBackIn } from '../../model/rollback';
 

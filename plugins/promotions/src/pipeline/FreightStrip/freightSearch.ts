@@ -3,7 +3,7 @@ import {
   artifactVersion,
   Freight,
 } from '@promotions/backstage-plugin-promotions-common';
-import { plainVersion } from '@promotions/backstage-plugin-promotions-common/engine';
+import { plainVersion } from '@promotions/backstage-plugin-promotions-common/pages';
 
 /**
  * Whether every word of the query occurs in the freight's alias, versions,

@@ -4,7 +4,7 @@ import {
   ChangedCommit,
   Freight,
 } from '@promotions/backstage-plugin-promotions-common';
-import { escapeForgeText } from '@promotions/backstage-plugin-promotions-common/engine';
+import { escapeForgeText } from '@promotions/backstage-plugin-promotions-common/pages';
 import { Texts } from '../../texts/useTexts';
 import { artifactChanges } from '../../model/artifactChanges';
 

@@ -6,7 +6,7 @@ import {
   BoardStage,
   ImageArtifact,
 } from '@promotions/backstage-plugin-promotions-common';
-import { GENERATED_REF } from '@promotions/backstage-plugin-promotions-common/engine';
+import { GENERATED_REF } from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   ago,
   makeBoard,

@@ -7,7 +7,7 @@ import {
 import {
   ARGOCD_ANNOTATIONS,
   KUBERNETES_ANNOTATIONS,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/pages';
 
 /**
  * Returns whether an entity declares a pipeline.

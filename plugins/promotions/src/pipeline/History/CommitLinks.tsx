@@ -4,7 +4,7 @@ import {
   Freight,
   repositoryLinks,
 } from '@promotions/backstage-plugin-promotions-common';
-import { changeRequestIn } from '@promotions/backstage-plugin-promotions-common/engine';
+import { changeRequestIn } from '@promotions/backstage-plugin-promotions-common/pages';
 import { useForge } from '../../data/useForge';
 import { useTexts } from '../../texts/useTexts';
 import { freightCommits } from '../../model/freightSubject';

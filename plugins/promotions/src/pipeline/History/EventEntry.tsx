@@ -4,7 +4,7 @@ import {
   Decision,
   Freight,
 } from '@promotions/backstage-plugin-promotions-common';
-import { TypedTimelineEntry } from '@promotions/backstage-plugin-promotions-common/engine';
+import { TypedTimelineEntry } from '@promotions/backstage-plugin-promotions-common/pages';
 import { useRunHref } from '../../navigation/useRunHref';
 import { useTexts } from '../../texts/useTexts';
 import {

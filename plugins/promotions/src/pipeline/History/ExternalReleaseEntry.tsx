@@ -1,5 +1,5 @@
 import { Freight } from '@promotions/backstage-plugin-promotions-common';
-import { authorAfterBy } from '@promotions/backstage-plugin-promotions-common/engine';
+import { authorAfterBy } from '@promotions/backstage-plugin-promotions-common/pages';
 import { freightSubject } from '../../model/freightSubject';
 import { releaseLabel, releaseStatus, releaseTone } from '../../model/release';
 import { exactTime } from '../../model/time';

@@ -5,7 +5,7 @@ import {
 import {
   ENGINE_ACTOR,
   outsideChangeMessage,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/pages';
 import { heldText } from '../../model/heldVersions';
 import { useVersion } from '../../ui';
 import { EventEntry } from './EventEntry';

@@ -3,7 +3,7 @@ import {
   FreightWithStatus,
   ReleaseOutcome,
 } from '@promotions/backstage-plugin-promotions-common';
-import { releaseOutcome } from '@promotions/backstage-plugin-promotions-common/engine';
+import { releaseOutcome } from '@promotions/backstage-plugin-promotions-common/pages';
 import { RecordedRun } from './useExternalReleases';
 
 /** A release without a promotion. */

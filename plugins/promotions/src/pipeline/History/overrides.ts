@@ -1,4 +1,4 @@
-import { memberDecisions } from '@promotions/backstage-plugin-promotions-common/engine';
+import { memberDecisions } from '@promotions/backstage-plugin-promotions-common/pages';
 import {
   Clearing,
   Decision,

@@ -1,5 +1,5 @@
 import { TimelineEntry } from '@promotions/backstage-plugin-promotions-common';
-import { TypedTimelineEntry } from '@promotions/backstage-plugin-promotions-common/engine';
+import { TypedTimelineEntry } from '@promotions/backstage-plugin-promotions-common/internal';
 import { makeDecision } from '../../__testUtils__/build';
 import {
   decisionOf,

@@ -2,7 +2,7 @@ import { Decision } from '@promotions/backstage-plugin-promotions-common';
 import {
   TimelineKind,
   TypedTimelineEntry,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/pages';
 import { Tone } from '../../model/tones';
 
 const TONES: Partial<Record<TimelineKind, Tone>> = {

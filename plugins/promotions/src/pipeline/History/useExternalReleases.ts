@@ -4,7 +4,7 @@ import {
   CurrentFreight,
   StageRun,
 } from '@promotions/backstage-plugin-promotions-common';
-import { TypedTimelineEntry } from '@promotions/backstage-plugin-promotions-common/engine';
+import { TypedTimelineEntry } from '@promotions/backstage-plugin-promotions-common/pages';
 import { useRef } from 'react';
 import { promotionsApiRef } from '../../api';
 import { Pages, usePages } from '../../data/usePages';

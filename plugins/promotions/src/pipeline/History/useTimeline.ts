@@ -1,6 +1,6 @@
 import { useApi } from '@backstage/core-plugin-api';
 import { Page } from '@promotions/backstage-plugin-promotions-common';
-import { TypedTimelineEntry } from '@promotions/backstage-plugin-promotions-common/engine';
+import { TypedTimelineEntry } from '@promotions/backstage-plugin-promotions-common/pages';
 import { promotionsApiRef } from '../../api';
 import { Pages, usePages } from '../../data/usePages';
 import { useSignalledRefresh } from '../../data/useSignalledRefresh';

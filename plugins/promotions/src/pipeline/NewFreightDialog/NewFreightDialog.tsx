@@ -6,7 +6,7 @@ import {
   Freight,
   PromotionsApi,
 } from '@promotions/backstage-plugin-promotions-common';
-import { declaredOrigin } from '@promotions/backstage-plugin-promotions-common/engine';
+import { declaredOrigin } from '@promotions/backstage-plugin-promotions-common/pages';
 import { fieldErrorsOf } from '../../model/fieldErrors';
 import { promotionsApiRef } from '../../api';
 import { useTexts } from '../../texts/useTexts';

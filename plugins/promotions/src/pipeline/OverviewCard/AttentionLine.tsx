@@ -5,7 +5,7 @@ import {
   Freight,
   InboxItem,
 } from '@promotions/backstage-plugin-promotions-common';
-import { adviceOf } from '@promotions/backstage-plugin-promotions-common/engine';
+import { adviceOf } from '@promotions/backstage-plugin-promotions-common/pages';
 import { useFindingSentence } from '../../ui/useFindingTexts';
 import { useTexts } from '../../texts/useTexts';
 import { findAttention } from '../board/attention';

@@ -7,7 +7,7 @@ import {
 import {
   findingsOf,
   isProblem,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/pages';
 import { useFindingLabel } from '../../ui/useFindingTexts';
 import { useTexts } from '../../texts/useTexts';
 import { heldText } from '../../model/heldVersions';

@@ -3,7 +3,7 @@ import {
   Board,
   CreatePromotionResponse,
 } from '@promotions/backstage-plugin-promotions-common';
-import { isLiveRequest } from '@promotions/backstage-plugin-promotions-common/engine';
+import { isLiveRequest } from '@promotions/backstage-plugin-promotions-common/pages';
 import { isRollbackPromotion } from '../../model/rollback';
 import { useRunHref } from '../../navigation/useRunHref';
 import { useTexts } from '../../texts/useTexts';

@@ -4,7 +4,7 @@ import { DefaultEntityPresentationApi } from '@backstage/plugin-catalog';
 import { entityPresentationApiRef } from '@backstage/plugin-catalog-react';
 import { catalogApiMock } from '@backstage/plugin-catalog-react/testUtils';
 import { ReleaseOutcome } from '@promotions/backstage-plugin-promotions-common';
-import { abortedBy } from '@promotions/backstage-plugin-promotions-common/engine';
+import { abortedBy } from '@promotions/backstage-plugin-promotions-backend/planner';
 import { guardedBoard, straightBoard } from '../../__testUtils__/boards';
 import {
   ago,

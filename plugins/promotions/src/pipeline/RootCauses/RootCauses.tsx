@@ -1,4 +1,4 @@
-import { RootCause } from '@promotions/backstage-plugin-promotions-common/engine';
+import { RootCause } from '@promotions/backstage-plugin-promotions-common/pages';
 import { useActionAnalytics } from '../../data/useActionAnalytics';
 import { useTabState } from '../../navigation/useTabState';
 import { useTexts } from '../../texts/useTexts';

@@ -2,7 +2,7 @@ import { Fragment } from 'react';
 import {
   findingsOf,
   mergeHeld,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/pages';
 import { heldText, nameVersion } from '../../model/heldVersions';
 import { useTexts } from '../../texts/useTexts';
 import { VersionSwatch } from '../../ui';

@@ -1,10 +1,8 @@
 import { ReactNode } from 'react';
 import { useApi } from '@backstage/core-plugin-api';
 import { Button } from '@backstage/ui';
-import {
-  BoardCanary,
-  canaryKey,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+import { BoardCanary } from '@promotions/backstage-plugin-promotions-common';
+import { canaryKey } from '@promotions/backstage-plugin-promotions-common/pages';
 import { promotionsApiRef } from '../../api';
 import { useAction } from '../../data/useAction';
 import { isCanaryAdvised, listShownCanaries } from '../../model/canaries';

@@ -7,7 +7,7 @@ import {
   isOpen,
   isRollbackPromotion,
   needsOverride,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/pages';
 import { useTexts } from '../../texts/useTexts';
 import { jointRequirements } from '../../model/freightSets';
 import { canBreakGlass } from '../../model/overrides';

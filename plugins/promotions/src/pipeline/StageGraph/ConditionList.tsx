@@ -2,7 +2,7 @@ import {
   isInGroup,
   isProblem,
   targetHealth,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/pages';
 import {
   BoardStage,
   Finding,

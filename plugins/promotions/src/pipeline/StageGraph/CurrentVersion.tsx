@@ -4,7 +4,7 @@ import {
   hasDrift,
   isInGroup,
   targetHealth,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/pages';
 import { listShownCanaries } from '../../model/canaries';
 import { findBadgeTone } from '../../model/serving';
 import { isHealthCheck } from '../../model/tones';

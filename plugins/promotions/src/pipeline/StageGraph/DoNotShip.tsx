@@ -9,7 +9,7 @@ import {
   memberDecisions,
   sentence,
   warningMessage,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/pages';
 import { Texts, useTexts } from '../../texts/useTexts';
 import {
   ReasonNotToShip,

@@ -2,7 +2,7 @@ import { Finding } from '@promotions/backstage-plugin-promotions-common';
 import {
   isCanaryAdvice,
   isProblem,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/pages';
 import { adviceBesideButtons, hasKind } from '../../model/findings';
 import { rolledBackBy } from '../../model/rollback';
 import { isInHeadline } from '../../model/serving';

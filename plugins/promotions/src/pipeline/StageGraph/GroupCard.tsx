@@ -4,7 +4,7 @@ import {
   BoardStage,
   Freight,
 } from '@promotions/backstage-plugin-promotions-common';
-import { findingsOf } from '@promotions/backstage-plugin-promotions-common/engine';
+import { findingsOf } from '@promotions/backstage-plugin-promotions-common/pages';
 import { StageDecisions } from '../board/useDecisions';
 import { useFindingLabel } from '../../ui/useFindingTexts';
 import { useTexts } from '../../texts/useTexts';

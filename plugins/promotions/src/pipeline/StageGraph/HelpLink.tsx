@@ -1,6 +1,6 @@
 import { Link, useLocation } from 'react-router-dom';
 import HelpOutlineIcon from '@material-ui/icons/HelpOutline';
-import { findingsOf } from '@promotions/backstage-plugin-promotions-common/engine';
+import { findingsOf } from '@promotions/backstage-plugin-promotions-common/pages';
 import { useTexts } from '../../texts/useTexts';
 import { useFindingLabel } from '../../ui/useFindingTexts';
 import { StageCardProps } from './props';

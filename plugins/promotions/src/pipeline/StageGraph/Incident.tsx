@@ -1,4 +1,4 @@
-import { findingsOf } from '@promotions/backstage-plugin-promotions-common/engine';
+import { findingsOf } from '@promotions/backstage-plugin-promotions-common/pages';
 import { listShownCanaries } from '../../model/canaries';
 import { isGenerated } from '../../model/generated';
 import { useTexts } from '../../texts/useTexts';

@@ -1,7 +1,7 @@
 import {
   findingsOf,
   isLiveRequest,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/pages';
 import { isCanaryAdvised } from '../../model/canaries';
 import { buttonActions } from '../../model/findings';
 import { memberIds } from '../../model/freightSets';

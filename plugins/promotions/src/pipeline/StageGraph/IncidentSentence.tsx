@@ -5,7 +5,7 @@ import {
   sentence,
   splitSentences,
   withCause,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/pages';
 import { hasKind } from '../../model/findings';
 import { heldText } from '../../model/heldVersions';
 import { useTexts } from '../../texts/useTexts';

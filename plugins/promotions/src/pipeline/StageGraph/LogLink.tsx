@@ -2,7 +2,7 @@ import { Link } from '@backstage/ui';
 import {
   findingsOf,
   isProblem,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/pages';
 import { useRunHref } from '../../navigation/useRunHref';
 import { useTexts } from '../../texts/useTexts';
 import { CardPartProps } from './props';

@@ -2,7 +2,7 @@ import { ReactNode } from 'react';
 import {
   adviceOf,
   findingsOf,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/pages';
 import { useTexts } from '../../texts/useTexts';
 import { memberIds, membersWithWarnings } from '../../model/freightSets';
 import { classifyOnBoard } from '../../model/rollback';

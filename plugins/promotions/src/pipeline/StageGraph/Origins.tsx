@@ -3,7 +3,7 @@ import {
   Artifact,
   Board,
 } from '@promotions/backstage-plugin-promotions-common';
-import { declaredOrigin } from '@promotions/backstage-plugin-promotions-common/engine';
+import { declaredOrigin } from '@promotions/backstage-plugin-promotions-common/pages';
 import { isGenerated } from '../../model/generated';
 import { useTexts } from '../../texts/useTexts';
 import styles from './Origins.module.css';

@@ -7,7 +7,7 @@ import {
 import {
   isInGroup,
   isRollbackPromotion,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/pages';
 import { usePromotion } from '../../promotion/PromotionPage/usePromotion';
 import { useFindingLabel } from '../../ui/useFindingTexts';
 import { useTexts } from '../../texts/useTexts';

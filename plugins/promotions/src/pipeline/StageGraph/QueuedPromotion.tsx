@@ -5,7 +5,7 @@ import {
 import {
   isLiveRequest,
   isRollbackPromotion,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/pages';
 import { useOpenRequest } from '../../navigation/useOpenRequest';
 import { useTexts } from '../../texts/useTexts';
 import { queuedVerdict } from '../board/waiting';

@@ -1,5 +1,5 @@
 import { BoardStage } from '@promotions/backstage-plugin-promotions-common';
-import { authorAfterBy } from '@promotions/backstage-plugin-promotions-common/engine';
+import { authorAfterBy } from '@promotions/backstage-plugin-promotions-common/pages';
 import { useTexts } from '../../texts/useTexts';
 import { CommitHash } from '../../ui';
 

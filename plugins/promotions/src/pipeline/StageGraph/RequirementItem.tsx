@@ -8,7 +8,7 @@ import {
   Decision,
   Requirement,
 } from '@promotions/backstage-plugin-promotions-common';
-import { isOpen } from '@promotions/backstage-plugin-promotions-common/engine';
+import { isOpen } from '@promotions/backstage-plugin-promotions-common/pages';
 import { useOpenRequest } from '../../navigation/useOpenRequest';
 import {
   RequirementMessage,

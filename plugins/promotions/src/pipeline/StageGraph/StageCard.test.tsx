@@ -5,7 +5,7 @@ import {
   BoardStage,
   Requirement,
 } from '@promotions/backstage-plugin-promotions-common';
-import { findingsOf } from '@promotions/backstage-plugin-promotions-common/engine';
+import { findingsOf } from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   diamondBoard,
   frozenRequirements,

@@ -6,7 +6,7 @@ import {
   BoardStage,
   Requirement,
 } from '@promotions/backstage-plugin-promotions-common';
-import { isOpen } from '@promotions/backstage-plugin-promotions-common/engine';
+import { isOpen } from '@promotions/backstage-plugin-promotions-common/pages';
 import { useTexts } from '../../texts/useTexts';
 import { freezeState } from '../../model/freezeState';
 import styles from './StageCard.module.css';

@@ -4,7 +4,7 @@ import MoreHorizIcon from '@material-ui/icons/MoreHoriz';
 import {
   findingsOf,
   wayBack,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/pages';
 import { promotionsApiRef } from '../../api';
 import { Action } from '../../data/useAction';
 import { useActionDraft, useMayRollBack } from '../../promotion/FindingActions';

@@ -1,7 +1,7 @@
 import {
   isLiveRequest,
   findAbortForRollback,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/pages';
 import { buttonActions, hasKind } from '../../model/findings';
 import { useTexts } from '../../texts/useTexts';
 import { memberIds } from '../../model/freightSets';

@@ -3,7 +3,7 @@ import {
   authorAfterBy,
   findingsOf,
   outsideChangeIn,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/pages';
 import { hasKind } from '../../model/findings';
 import { takesPromotions } from '../../model/stageRole';
 import { useTexts } from '../../texts/useTexts';

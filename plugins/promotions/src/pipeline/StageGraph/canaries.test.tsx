@@ -1,7 +1,9 @@
 import { screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
-import { BoardStage } from '@promotions/backstage-plugin-promotions-common';
-import { BoardCanary } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  BoardStage,
+  BoardCanary,
+} from '@promotions/backstage-plugin-promotions-common';
 import { guardedBoard } from '../../__testUtils__/boards';
 import {
   makeCondition,

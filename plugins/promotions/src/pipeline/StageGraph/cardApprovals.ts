@@ -6,7 +6,7 @@ import {
 import {
   isLiveRequest,
   memberDecisions,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/pages';
 import {
   approvalActions,
   CurrentUser,

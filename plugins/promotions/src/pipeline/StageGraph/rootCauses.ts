@@ -9,7 +9,7 @@ import {
   memberDecisions,
   RootCause,
   rootCauses,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/pages';
 
 /** Returns the root causes of one requirement, for the member that has it. */
 export function causesOf(

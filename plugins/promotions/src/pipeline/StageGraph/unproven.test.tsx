@@ -1,4 +1,4 @@
-import { StageFacts } from '@promotions/backstage-plugin-promotions-common/engine';
+import { StageFacts } from '@promotions/backstage-plugin-promotions-common/internal';
 import { screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { guardedBoard } from '../../__testUtils__/boards';

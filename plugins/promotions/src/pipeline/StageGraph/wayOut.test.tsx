@@ -10,7 +10,7 @@ import {
   BoardStage,
   Requirement,
 } from '@promotions/backstage-plugin-promotions-common';
-import { needsOverride } from '@promotions/backstage-plugin-promotions-common/engine';
+import { needsOverride } from '@promotions/backstage-plugin-promotions-common/internal';
 import { guardedBoard } from '../../__testUtils__/boards';
 import {
   ago,

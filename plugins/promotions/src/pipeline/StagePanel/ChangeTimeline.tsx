@@ -12,7 +12,7 @@ import {
   Investigation,
   isWebAddress,
   StageChange,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/pages';
 import { parseActor } from '../../model/actors';
 import { useTabHref } from '../../navigation/usePipelineHref';
 import { useRunHref } from '../../navigation/useRunHref';

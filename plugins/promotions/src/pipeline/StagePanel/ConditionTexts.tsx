@@ -1,5 +1,5 @@
 import { Condition } from '@promotions/backstage-plugin-promotions-common';
-import { ENGINE_ACTOR } from '@promotions/backstage-plugin-promotions-common/engine';
+import { ENGINE_ACTOR } from '@promotions/backstage-plugin-promotions-common/pages';
 import { Texts, useTexts } from '../../texts/useTexts';
 import { parseActor } from '../../model/actors';
 import { Actor } from '../../ui';

@@ -7,7 +7,7 @@ import {
 import {
   findingsOf,
   omitKnownFacts,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/pages';
 import { useTexts } from '../../texts/useTexts';
 import { conditionResult, otherFreightOf } from '../../model/tones';
 import { RelativeTime, Remaining, Since, StatusBadge } from '../../ui';

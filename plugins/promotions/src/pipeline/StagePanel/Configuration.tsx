@@ -3,7 +3,7 @@ import {
   FreightRequest,
   StageEnvironment,
 } from '@promotions/backstage-plugin-promotions-common';
-import { declaredOrigin } from '@promotions/backstage-plugin-promotions-common/engine';
+import { declaredOrigin } from '@promotions/backstage-plugin-promotions-common/pages';
 import { useLanguage } from '../../texts/useLanguage';
 import { useTexts } from '../../texts/useTexts';
 import { durationText } from '../../model/time';

@@ -3,7 +3,7 @@ import {
   isAtRest,
   isProblem,
   omitRepeats,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/pages';
 import { adviceBesideButtons } from '../../model/findings';
 import { useTexts } from '../../texts/useTexts';
 import { Sentence, ToneIcon } from '../../ui';

@@ -1,5 +1,5 @@
 import { BoardStage } from '@promotions/backstage-plugin-promotions-common';
-import { findingsOf } from '@promotions/backstage-plugin-promotions-common/engine';
+import { findingsOf } from '@promotions/backstage-plugin-promotions-common/pages';
 import { useTexts } from '../../texts/useTexts';
 import { Hint, Section, Sentence } from '../../ui';
 import manual from './manual.json';

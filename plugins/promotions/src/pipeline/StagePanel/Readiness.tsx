@@ -8,7 +8,7 @@ import {
 import {
   awaitsFirstPromotion,
   READINESS_TITLES,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/pages';
 import { promotionsApiRef } from '../../api';
 import { errorKind } from '../../data/errorKind';
 import { usePolling } from '../../data/usePolling';

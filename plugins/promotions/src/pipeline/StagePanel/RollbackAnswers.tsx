@@ -1,5 +1,5 @@
 import { VisuallyHidden } from '@backstage/ui';
-import { Investigation } from '@promotions/backstage-plugin-promotions-common/engine';
+import { Investigation } from '@promotions/backstage-plugin-promotions-common/pages';
 import { useTexts } from '../../texts/useTexts';
 import { Fold, Section, Sentence } from '../../ui';
 import { REQUIREMENT_ICONS } from '../StageGraph/RequirementItem';

@@ -7,7 +7,7 @@ import {
 import {
   isOpen,
   mainOrigins,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/pages';
 import { promotionsApiRef } from '../../api';
 import { useActionAnalytics } from '../../data/useActionAnalytics';
 import { useTexts } from '../../texts/useTexts';

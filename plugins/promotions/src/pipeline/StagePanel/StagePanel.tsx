@@ -15,7 +15,7 @@ import {
   BoardStage,
   Decision,
 } from '@promotions/backstage-plugin-promotions-common';
-import { findingsOf } from '@promotions/backstage-plugin-promotions-common/engine';
+import { findingsOf } from '@promotions/backstage-plugin-promotions-common/pages';
 import { LiveBoard } from '../board/useBoard';
 import { EnvironmentsContext } from '../../data/environmentTitles';
 import { useCardLabel } from '../StageGraph/Findings';

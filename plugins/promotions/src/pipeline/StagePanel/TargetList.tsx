@@ -5,7 +5,7 @@ import {
 import {
   hasPassed,
   mergeHeld,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/pages';
 import { useTexts } from '../../texts/useTexts';
 import { heldText } from '../../model/heldVersions';
 import { targetTone } from '../../model/tones';

@@ -5,7 +5,7 @@ import {
 import {
   authorAfterBy,
   mergeHeld,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/pages';
 import { useTexts } from '../../texts/useTexts';
 import { heldText, nameVersion } from '../../model/heldVersions';
 import { findSource, Serving, TargetVersions } from '../../model/serving';

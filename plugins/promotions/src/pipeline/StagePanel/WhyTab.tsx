@@ -11,7 +11,7 @@ import {
   isOpen,
   isRollbackPromotion,
   rootCauses,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/pages';
 import { promotionsApiRef } from '../../api';
 import { useOpenRequest } from '../../navigation/useOpenRequest';
 import { useRunHref } from '../../navigation/useRunHref';

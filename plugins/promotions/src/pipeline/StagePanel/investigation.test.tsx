@@ -1,6 +1,6 @@
 import { within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
-import { Investigation } from '@promotions/backstage-plugin-promotions-common/engine';
+import { Investigation } from '@promotions/backstage-plugin-promotions-common/internal';
 import { guardedBoard } from '../../__testUtils__/boards';
 import {
   ago,

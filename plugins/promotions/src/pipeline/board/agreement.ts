@@ -6,7 +6,7 @@ import {
   findDecidingTarget,
   findingsOf,
   splitSentences,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/pages';
 import { listShownCanaries } from '../../model/canaries';
 import { TargetVersions } from '../../model/serving';
 

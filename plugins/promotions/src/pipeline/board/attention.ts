@@ -8,7 +8,7 @@ import {
   findingsOf,
   KnownFinding,
   needsAttention,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/pages';
 import { manualOffer } from './nextOffer';
 
 /** The most urgent item that needs attention, in order of priority. */

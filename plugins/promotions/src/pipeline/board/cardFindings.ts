@@ -6,7 +6,7 @@ import {
   isProblem,
   KnownFinding,
   released,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/pages';
 import { hasKind, promotionOf } from '../../model/findings';
 
 /** Whether it only says that a release is under way, as a Rollout or failing pods already do. */

@@ -3,7 +3,7 @@ import {
   findingsOf,
   isAtRest,
   KnownFinding,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/pages';
 
 /**
  * Whether a problem needs a person, or a health check already fails. A problem

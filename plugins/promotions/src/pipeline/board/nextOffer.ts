@@ -6,7 +6,7 @@ import {
 import {
   findingsOf,
   released,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/pages';
 import { memberIds } from '../../model/freightSets';
 import { classifyOnBoard } from '../../model/rollback';
 import { promoteState } from './promoteState';

@@ -3,7 +3,7 @@ import {
   Decision,
   Promotion,
 } from '@promotions/backstage-plugin-promotions-common';
-import { hasDrift } from '@promotions/backstage-plugin-promotions-common/engine';
+import { hasDrift } from '@promotions/backstage-plugin-promotions-common/pages';
 
 /**
  * State of a stage's promote button. Only `eligible` and `requestable` show a

@@ -6,7 +6,7 @@ import {
   findingsOf,
   isLiveRequest,
   isRollbackPromotion,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/pages';
 
 /**
  * Returns the requests of a stage, the one to show first: a live one, among

@@ -14,7 +14,7 @@ import {
   isInGroup,
   isRollback,
   KnownFinding,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/pages';
 import { runPhases } from '../../promotion/StageRun/stageRun';
 import {
   conditionResult,

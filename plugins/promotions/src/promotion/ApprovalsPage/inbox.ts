@@ -1,5 +1,5 @@
 import { InboxItem } from '@promotions/backstage-plugin-promotions-common';
-import { isRollbackPromotion } from '@promotions/backstage-plugin-promotions-common/engine';
+import { isRollbackPromotion } from '@promotions/backstage-plugin-promotions-common/pages';
 
 export function inboxKey({ pipeline, stage, freight }: InboxItem): string {
   return `${pipeline.id} ${stage} ${freight.id}`;

@@ -3,7 +3,7 @@ import { InboxItem } from '@promotions/backstage-plugin-promotions-common';
 import {
   displayVersion,
   memberName,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/pages';
 import { useReviewHref } from '../../navigation/useReviewHref';
 
 /** Returns the display names of a pending approval, and its Review button's props. */

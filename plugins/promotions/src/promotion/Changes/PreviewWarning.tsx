@@ -1,7 +1,7 @@
 import { Alert } from '@backstage/ui';
 import { useApi } from '@backstage/core-plugin-api';
 import { BoardStage } from '@promotions/backstage-plugin-promotions-common';
-import { findLikelyFailure } from '@promotions/backstage-plugin-promotions-common/engine';
+import { findLikelyFailure } from '@promotions/backstage-plugin-promotions-common/pages';
 import { promotionsApiRef } from '../../api';
 import { usePolling } from '../../data/usePolling';
 import { useTexts } from '../../texts/useTexts';

@@ -5,7 +5,7 @@ import {
 import {
   mergeHeld,
   replacedVersion,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/pages';
 import { useTexts } from '../../texts/useTexts';
 import { ChangesTable } from './ChangesTable';
 

@@ -1,6 +1,6 @@
 import { Alert } from '@backstage/ui';
 import { MemberDecision } from '@promotions/backstage-plugin-promotions-common';
-import { warningMessage } from '@promotions/backstage-plugin-promotions-common/engine';
+import { warningMessage } from '@promotions/backstage-plugin-promotions-common/pages';
 import { useTexts } from '../../texts/useTexts';
 import { reasonTitle, strongestWarning } from './doNotShip';
 import { Sentence, useActorName } from '../../ui';

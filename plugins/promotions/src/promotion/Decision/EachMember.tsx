@@ -7,7 +7,7 @@ import {
 import {
   memberDecisions,
   memberName,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/pages';
 import { useVersion } from '../../ui';
 import styles from './Decision.module.css';
 

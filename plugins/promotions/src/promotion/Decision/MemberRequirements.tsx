@@ -3,7 +3,7 @@ import {
   Decision,
   Freight,
 } from '@promotions/backstage-plugin-promotions-common';
-import { memberDecisions } from '@promotions/backstage-plugin-promotions-common/engine';
+import { memberDecisions } from '@promotions/backstage-plugin-promotions-common/pages';
 import { useVersion } from '../../ui';
 import { RequirementList } from './RequirementList';
 

@@ -1,5 +1,5 @@
 import { Requirement } from '@promotions/backstage-plugin-promotions-common';
-import { isOpen } from '@promotions/backstage-plugin-promotions-common/engine';
+import { isOpen } from '@promotions/backstage-plugin-promotions-common/pages';
 import { useTexts } from '../../texts/useTexts';
 import { Fold } from '../../ui';
 import { isListed } from './checklist';

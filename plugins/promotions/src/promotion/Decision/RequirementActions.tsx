@@ -6,7 +6,7 @@ import {
   FreightWithStatus,
   Requirement,
 } from '@promotions/backstage-plugin-promotions-common';
-import { isArtifactWait } from '@promotions/backstage-plugin-promotions-common/engine';
+import { isArtifactWait } from '@promotions/backstage-plugin-promotions-common/pages';
 import { promotionsApiRef } from '../../api';
 import { useAction } from '../../data/useAction';
 import { useTexts } from '../../texts/useTexts';

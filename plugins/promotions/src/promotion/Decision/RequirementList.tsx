@@ -4,7 +4,7 @@ import {
   Decision,
   Requirement,
 } from '@promotions/backstage-plugin-promotions-common';
-import { isOpen } from '@promotions/backstage-plugin-promotions-common/engine';
+import { isOpen } from '@promotions/backstage-plugin-promotions-common/pages';
 import { useTexts } from '../../texts/useTexts';
 import { isListed } from './checklist';
 import { requirementTone } from '../../model/tones';

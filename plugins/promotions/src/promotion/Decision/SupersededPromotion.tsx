@@ -4,7 +4,7 @@ import {
   FreightWithStatus,
   Promotion,
 } from '@promotions/backstage-plugin-promotions-common';
-import { findSuperseded } from '@promotions/backstage-plugin-promotions-common/engine';
+import { findSuperseded } from '@promotions/backstage-plugin-promotions-common/pages';
 import { isRollbackPromotion } from '../../model/rollback';
 import { useTexts } from '../../texts/useTexts';
 import { useVersion } from '../../ui';

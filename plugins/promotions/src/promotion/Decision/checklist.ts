@@ -3,7 +3,7 @@ import {
   Decision,
   Requirement,
 } from '@promotions/backstage-plugin-promotions-common';
-import { isOpen } from '@promotions/backstage-plugin-promotions-common/engine';
+import { isOpen } from '@promotions/backstage-plugin-promotions-common/pages';
 import { jointRequirements } from '../../model/freightSets';
 
 /** A longer checklist starts with the unmet requirements. */

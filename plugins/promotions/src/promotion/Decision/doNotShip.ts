@@ -8,7 +8,7 @@ import {
   Objection,
   objectionsInStatus,
   Warning,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/pages';
 
 /** The text that names a version that should not ship, by reason. */
 const DO_NOT_SHIP = {

@@ -2,7 +2,7 @@ import { Requirement } from '@promotions/backstage-plugin-promotions-common';
 import {
   isArtifactWait,
   isOpen,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/pages';
 import { Texts } from '../../texts/useTexts';
 
 /**

@@ -7,7 +7,7 @@ import {
   isProblem,
   KnownAction,
   needsOverride,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/pages';
 import type { PromotionDraft } from '../PromoteDialog';
 import { snapshotOf } from '../../model/stageSnapshot';
 import { useFindingSentence } from '../../ui/useFindingTexts';

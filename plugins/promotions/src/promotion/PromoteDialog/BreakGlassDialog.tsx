@@ -4,7 +4,7 @@ import {
   displayVersion,
   isOpen,
   memberDecisions,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/pages';
 import { BreakGlass, useBreakGlass } from './useBreakGlass';
 import { useTexts } from '../../texts/useTexts';
 import { scopeOfRequest } from '../../model/overrides';

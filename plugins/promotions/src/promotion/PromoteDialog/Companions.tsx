@@ -5,7 +5,7 @@ import {
   Freight,
   FreightWithStatus,
 } from '@promotions/backstage-plugin-promotions-common';
-import { mainOrigins } from '@promotions/backstage-plugin-promotions-common/engine';
+import { mainOrigins } from '@promotions/backstage-plugin-promotions-common/pages';
 import { useTexts } from '../../texts/useTexts';
 import { rolledBackIn } from '../../model/rollback';
 import { useVersion } from '../../ui';

@@ -1,5 +1,5 @@
 import { Radio, RadioGroup } from '@backstage/ui';
-import { listDepartures } from '@promotions/backstage-plugin-promotions-common/engine';
+import { listDepartures } from '@promotions/backstage-plugin-promotions-common/pages';
 import { useTexts } from '../../texts/useTexts';
 import { RelativeTime, useVersion } from '../../ui';
 import { DraftDialogProps } from './props';

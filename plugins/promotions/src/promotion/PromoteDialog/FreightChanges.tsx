@@ -3,7 +3,7 @@ import {
   Freight,
   FreightWithStatus,
 } from '@promotions/backstage-plugin-promotions-common';
-import { replacedVersion } from '@promotions/backstage-plugin-promotions-common/engine';
+import { replacedVersion } from '@promotions/backstage-plugin-promotions-common/pages';
 import { useChanges } from '../Changes/useChanges';
 import { useTexts } from '../../texts/useTexts';
 import { artifactChanges, isOlder } from '../../model/artifactChanges';

@@ -1,5 +1,5 @@
 import { Alert, Checkbox } from '@backstage/ui';
-import { replacedVersion } from '@promotions/backstage-plugin-promotions-common/engine';
+import { replacedVersion } from '@promotions/backstage-plugin-promotions-common/pages';
 import { isOlder } from '../../model/artifactChanges';
 import { useTexts } from '../../texts/useTexts';
 import { Hint, useVersion } from '../../ui';

@@ -6,7 +6,7 @@ import {
   memberDecisions,
   needsOverride,
   replacedVersion,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/pages';
 import { Promote, usePromote } from './usePromote';
 import { useTexts } from '../../texts/useTexts';
 import { needsConfirmation } from '../../model/freightSets';

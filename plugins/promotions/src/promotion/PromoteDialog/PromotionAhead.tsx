@@ -5,7 +5,7 @@ import {
   isOpen,
   isReleasingRolledBack,
   memberDecisions,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/pages';
 import { useTexts } from '../../texts/useTexts';
 import { useVersion } from '../../ui';
 import { AbortButton } from '../Requests';

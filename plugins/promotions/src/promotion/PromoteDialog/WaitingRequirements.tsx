@@ -3,7 +3,7 @@ import {
   Decision,
   Requirement,
 } from '@promotions/backstage-plugin-promotions-common';
-import { isOpen } from '@promotions/backstage-plugin-promotions-common/engine';
+import { isOpen } from '@promotions/backstage-plugin-promotions-common/pages';
 import { useTexts } from '../../texts/useTexts';
 import { jointRequirements } from '../../model/freightSets';
 import { RequirementMessage } from '../Decision/RequirementMessage';

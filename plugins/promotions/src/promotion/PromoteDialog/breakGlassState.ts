@@ -5,7 +5,7 @@ import {
   Promotion,
   Requirement,
 } from '@promotions/backstage-plugin-promotions-common';
-import { isOpen } from '@promotions/backstage-plugin-promotions-common/engine';
+import { isOpen } from '@promotions/backstage-plugin-promotions-common/pages';
 import { jointRequirements } from '../../model/freightSets';
 import { overrideOptions } from '../../model/overrides';
 

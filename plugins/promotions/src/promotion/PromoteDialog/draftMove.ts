@@ -2,7 +2,7 @@ import { Freight } from '@promotions/backstage-plugin-promotions-common';
 import {
   outsideChangeIn,
   PromotionClass,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/pages';
 import { buttonActions } from '../../model/findings';
 import { classifyOnBoard } from '../../model/rollback';
 import { DraftDialogProps, draftFreightIds } from './props';

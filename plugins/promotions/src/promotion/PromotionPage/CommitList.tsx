@@ -6,7 +6,7 @@ import {
 import {
   stepChangeRequests,
   stepCommits,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/pages';
 import { useTexts } from '../../texts/useTexts';
 import { CardSection } from '../../ui';
 import styles from './PromotionPage.module.css';

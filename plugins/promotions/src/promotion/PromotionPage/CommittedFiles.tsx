@@ -6,7 +6,7 @@ import {
 import {
   stepCommits,
   writesOf,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/pages';
 import { useTexts } from '../../texts/useTexts';
 import { stepName } from '../Steps/stepProgress';
 import { FileList } from '../Changes';

@@ -1,6 +1,6 @@
 import { Link } from '@backstage/ui';
 import { PromotionDetails } from '@promotions/backstage-plugin-promotions-common';
-import { supersededBy } from '@promotions/backstage-plugin-promotions-common/engine';
+import { supersededBy } from '@promotions/backstage-plugin-promotions-common/pages';
 import { useRunHref } from '../../navigation/useRunHref';
 import { CurrentStage } from './useCurrentStage';
 import { useTexts } from '../../texts/useTexts';

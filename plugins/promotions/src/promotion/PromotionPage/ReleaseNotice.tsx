@@ -1,6 +1,6 @@
 import { ReactNode } from 'react';
 import { Alert } from '@backstage/ui';
-import { failureCause } from '@promotions/backstage-plugin-promotions-common/engine';
+import { failureCause } from '@promotions/backstage-plugin-promotions-common/pages';
 import { useTexts } from '../../texts/useTexts';
 import { adviceBesideButtons, findingAbout } from '../../model/findings';
 import {

@@ -1,7 +1,7 @@
 import { useApi } from '@backstage/core-plugin-api';
 import { catalogApiRef } from '@backstage/plugin-catalog-react';
 import { Requirement } from '@promotions/backstage-plugin-promotions-common';
-import { isStepApprovalId } from '@promotions/backstage-plugin-promotions-common/engine';
+import { isStepApprovalId } from '@promotions/backstage-plugin-promotions-common/pages';
 import { promotionsApiRef } from '../../api';
 import { useActionAnalytics } from '../../data/useActionAnalytics';
 import { useCurrentUser } from '../../data/useCurrentUser';

@@ -1,7 +1,7 @@
 import {
   isLiveRequest,
   promotionNoun,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/pages';
 import { useTexts } from '../../texts/useTexts';
 import { useVersionIn } from '../../ui';
 import { Requester } from '../Requests';

@@ -5,7 +5,7 @@ import { Promotion } from '@promotions/backstage-plugin-promotions-common';
 import {
   isOpen,
   isRollbackPromotion,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/pages';
 import { promotionsApiRef } from '../../api';
 import { useAction } from '../../data/useAction';
 import { useActionAnalytics } from '../../data/useActionAnalytics';

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { Button } from '@backstage/ui';
 import { Promotion } from '@promotions/backstage-plugin-promotions-common';
-import { isRollbackPromotion } from '@promotions/backstage-plugin-promotions-common/engine';
+import { isRollbackPromotion } from '@promotions/backstage-plugin-promotions-common/pages';
 import { useCurrentUser } from '../../data/useCurrentUser';
 import { useTexts } from '../../texts/useTexts';
 import { canBreakGlass } from '../../model/overrides';

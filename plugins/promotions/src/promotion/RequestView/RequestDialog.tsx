@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import { ButtonLink } from '@backstage/ui';
-import { isRollbackPromotion } from '@promotions/backstage-plugin-promotions-common/engine';
+import { isRollbackPromotion } from '@promotions/backstage-plugin-promotions-common/pages';
 import { usePipelineHref } from '../../navigation/usePipelineHref';
 import { useRunHref } from '../../navigation/useRunHref';
 import { useTexts } from '../../texts/useTexts';

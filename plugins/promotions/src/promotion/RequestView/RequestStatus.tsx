@@ -2,7 +2,7 @@ import { Promotion } from '@promotions/backstage-plugin-promotions-common';
 import {
   isLiveRequest,
   isRollbackPromotion,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/pages';
 import { useTexts } from '../../texts/useTexts';
 import { releaseOf } from '../../model/release';
 import { Hint, Sentence, StatusBadge } from '../../ui';

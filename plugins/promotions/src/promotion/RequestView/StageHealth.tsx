@@ -3,7 +3,7 @@ import {
   isAtRest,
   isProblem,
   withoutBackticks,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/pages';
 import { useTexts } from '../../texts/useTexts';
 import { hasKind } from '../../model/findings';
 import { findBadgeTone, isSettledAndHealthy } from '../../model/serving';

@@ -10,7 +10,7 @@ import {
   PromotionDetails,
   PromotionsApi,
 } from '@promotions/backstage-plugin-promotions-common';
-import { findingsOf } from '@promotions/backstage-plugin-promotions-common/engine';
+import { findingsOf } from '@promotions/backstage-plugin-promotions-common/pages';
 import { promotionsApiRef } from '../../api';
 import { Polled, usePolling } from '../../data/usePolling';
 import { useSignalledRefresh } from '../../data/useSignalledRefresh';

@@ -5,7 +5,7 @@ import {
 import {
   isLiveRequest,
   requestKind,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/pages';
 import { StatusBadge } from '../../ui';
 import { useFindingLabel } from '../../ui/useFindingTexts';
 import { Verdict } from '../Decision/Verdict';

@@ -1,6 +1,6 @@
 import { useEntityPresentation } from '@backstage/plugin-catalog-react';
 import { Promotion } from '@promotions/backstage-plugin-promotions-common';
-import { isRollbackPromotion } from '@promotions/backstage-plugin-promotions-common/engine';
+import { isRollbackPromotion } from '@promotions/backstage-plugin-promotions-common/pages';
 import { useTexts } from '../../texts/useTexts';
 
 /** Names the component, the versions and the stage of a request. */

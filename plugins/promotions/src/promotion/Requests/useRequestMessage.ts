@@ -2,7 +2,7 @@ import {
   Decision,
   Promotion,
 } from '@promotions/backstage-plugin-promotions-common';
-import { isOpen } from '@promotions/backstage-plugin-promotions-common/engine';
+import { isOpen } from '@promotions/backstage-plugin-promotions-common/pages';
 import { useRequirementMessage } from '../Decision/RequirementMessage';
 
 /** Gives the message of a request, or of the requirement that rejects it. */

@@ -6,7 +6,7 @@ import {
   Freight,
   Promotion,
 } from '@promotions/backstage-plugin-promotions-common';
-import { isRollbackPromotion } from '@promotions/backstage-plugin-promotions-common/engine';
+import { isRollbackPromotion } from '@promotions/backstage-plugin-promotions-common/pages';
 import { useRunHref } from '../../navigation/useRunHref';
 import { useTexts } from '../../texts/useTexts';
 import { errorMessage } from '../../data/errorKind';

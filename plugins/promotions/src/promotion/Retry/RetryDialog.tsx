@@ -4,7 +4,7 @@ import {
   Freight,
   RetryStart,
 } from '@promotions/backstage-plugin-promotions-common';
-import { memberDecisions } from '@promotions/backstage-plugin-promotions-common/engine';
+import { memberDecisions } from '@promotions/backstage-plugin-promotions-common/pages';
 import { useTexts } from '../../texts/useTexts';
 import {
   needsConfirmation,

@@ -1,6 +1,6 @@
 import { useApi } from '@backstage/core-plugin-api';
 import { Promotion } from '@promotions/backstage-plugin-promotions-common';
-import { isRetryable } from '@promotions/backstage-plugin-promotions-common/engine';
+import { isRetryable } from '@promotions/backstage-plugin-promotions-common/pages';
 import { promotionsApiRef } from '../../api';
 import { useAction } from '../../data/useAction';
 import { useActionAnalytics } from '../../data/useActionAnalytics';

@@ -1,5 +1,5 @@
 import { RetryStart } from '@promotions/backstage-plugin-promotions-common';
-import { stepName } from '@promotions/backstage-plugin-promotions-common/engine';
+import { stepName } from '@promotions/backstage-plugin-promotions-common/pages';
 import { useTexts } from '../../texts/useTexts';
 
 /** Returns a function that says where a retry starts, and why. */

@@ -4,7 +4,7 @@ import {
   StageRunDetails,
   TaskPhase,
 } from '@promotions/backstage-plugin-promotions-common';
-import { ActionKind } from '@promotions/backstage-plugin-promotions-common/engine';
+import { ActionKind } from '@promotions/backstage-plugin-promotions-common/pages';
 import { promotionsApiRef } from '../../api';
 import { useAction } from '../../data/useAction';
 import { useActionAnalytics } from '../../data/useActionAnalytics';

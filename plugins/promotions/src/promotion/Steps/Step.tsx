@@ -6,6 +6,7 @@ import {
   StepRecord,
   StepState,
 } from '@promotions/backstage-plugin-promotions-common';
+import { stepJobUrl } from '@promotions/backstage-plugin-promotions-common/pages';
 import { useTexts } from '../../texts/useTexts';
 import { stepAnchor } from './releaseFailure';
 import { stepName } from './stepProgress';
@@ -15,7 +16,6 @@ import { ReusedStep } from '../Retry';
 import { StepLog } from './LogLines';
 import { StepDetails } from './StepDetails';
 import styles from './Steps.module.css';
-import { stepJobUrl } from '@promotions/backstage-plugin-promotions-common/engine';
 
 /** Steps in these states start expanded. */
 const EXPANDED_STATES: StepState[] = [

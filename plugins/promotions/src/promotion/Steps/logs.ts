@@ -2,7 +2,7 @@ import {
   LogLine,
   StepRecord,
 } from '@promotions/backstage-plugin-promotions-common';
-import { stepName } from '@promotions/backstage-plugin-promotions-common/engine';
+import { stepName } from '@promotions/backstage-plugin-promotions-common/pages';
 
 /** One occurrence of the search text in a line's message. */
 export interface LogMatch {

@@ -5,7 +5,7 @@ import {
 import {
   STEPS_THAT_WAIT_FOR_MERGE,
   stepChangeRequests,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/pages';
 
 /** Returns the pull request that a step opened or waits for. */
 export function stepPullRequest(

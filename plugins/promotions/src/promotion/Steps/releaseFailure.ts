@@ -1,5 +1,5 @@
 import { PromotionDetails } from '@promotions/backstage-plugin-promotions-common';
-import { failedPhase } from '@promotions/backstage-plugin-promotions-common/engine';
+import { failedPhase } from '@promotions/backstage-plugin-promotions-common/pages';
 import { stepName } from './stepProgress';
 
 export interface FailedPart {

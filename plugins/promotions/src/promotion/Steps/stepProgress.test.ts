@@ -1,4 +1,4 @@
-import { stepCommits } from '@promotions/backstage-plugin-promotions-common/engine';
+import { stepCommits } from '@promotions/backstage-plugin-promotions-common/internal';
 import { makeStep } from '../../__testUtils__/build';
 import { stepProgress } from './stepProgress';
 

@@ -1,5 +1,5 @@
 import { StepRecord } from '@promotions/backstage-plugin-promotions-common';
-import { stepName } from '@promotions/backstage-plugin-promotions-common/engine';
+import { stepName } from '@promotions/backstage-plugin-promotions-common/pages';
 
 export { stepName };
 

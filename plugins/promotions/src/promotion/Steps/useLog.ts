@@ -3,8 +3,8 @@ import {
   LogLine,
   LogPage,
   LogQuery,
+  apiLimits,
 } from '@promotions/backstage-plugin-promotions-common';
-import { apiLimits } from '@promotions/backstage-plugin-promotions-common/engine';
 import { useEffect, useRef, useState } from 'react';
 
 const POLL_INTERVAL_MS = 1500;

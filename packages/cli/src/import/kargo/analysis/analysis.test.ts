@@ -1,4 +1,4 @@
-import { evaluateExpression } from '@promotions/backstage-plugin-promotions-common/engine';
+import { evaluateExpression } from '@promotions/backstage-plugin-promotions-common/internal';
 import { parse, stringify } from 'yaml';
 import { importPipelines } from '../../importPipelines';
 

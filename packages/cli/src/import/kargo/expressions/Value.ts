@@ -1,7 +1,7 @@
 import {
   evaluateExpression,
   ExpressionError,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { Untranslatable } from './Untranslatable';
 
 export type ValueType = 'string' | 'number' | 'boolean' | 'list' | 'map';

@@ -1,4 +1,4 @@
-import { isSameRepository } from '@promotions/backstage-plugin-promotions-common/engine';
+import { isSameRepository } from '@promotions/backstage-plugin-promotions-common/internal';
 import { StageContext, Subscription } from '../context';
 import { Untranslatable } from './Untranslatable';
 import { has, literal, missing, object, path, textPath, Value } from './Value';

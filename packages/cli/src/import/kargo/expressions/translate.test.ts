@@ -1,7 +1,7 @@
 import {
   evaluateExpression,
   renderTemplate,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   translateInnerExpression,
   translateTemplate,

@@ -1,5 +1,5 @@
-import { splitImage } from '@promotions/backstage-plugin-promotions-common/engine';
-import { readAddress } from '@promotions/backstage-plugin-promotions-node/engine';
+import { splitImage } from '@promotions/backstage-plugin-promotions-common/internal';
+import { readAddress } from '@promotions/backstage-plugin-promotions-node/internal';
 import { concat, literal, object } from '../expressions/Value';
 import { reportPrivateAddress } from '../knownHost';
 import { Config, UNTRANSLATED } from './Config';

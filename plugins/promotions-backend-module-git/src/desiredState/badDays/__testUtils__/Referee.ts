@@ -1,6 +1,8 @@
 /* eslint-disable jest/no-standalone-expect -- tests call these methods */
-import { Promotion } from '@promotions/backstage-plugin-promotions-common';
-import { HeldVersions } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  Promotion,
+  HeldVersions,
+} from '@promotions/backstage-plugin-promotions-common';
 import { fileOf, StageName, STAGES, tagIn, World } from './World';
 
 interface PromotionCommit {

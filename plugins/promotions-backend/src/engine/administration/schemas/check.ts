@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { ConfigError } from '@promotions/backstage-plugin-promotions-node/engine';
+import { ConfigError } from '@promotions/backstage-plugin-promotions-node/internal';
 import { errorsOf } from './parse';
 
 /** @throws InputError that names the invalid key */

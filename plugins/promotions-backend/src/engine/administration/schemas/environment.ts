@@ -3,7 +3,7 @@ import { Environment } from '@promotions/backstage-plugin-promotions-common';
 import {
   NAME_HELP,
   NAME_PATTERN,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { z } from 'zod';
 import { ownedCluster } from '../../../outbound/clusters';
 import { host } from './host';

@@ -15,7 +15,7 @@ import {
   parseTimeWindows,
   ROLLBACK_TRIGGERS,
   entityPredicate as entities,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { z } from 'zod';
 
 export type PolicyFields = Pick<

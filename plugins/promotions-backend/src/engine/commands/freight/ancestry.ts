@@ -3,15 +3,17 @@ import {
   Artifact,
   Freight,
   repositoryName,
+  compareFreight,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
-  compareFreight,
   declaredOrigin,
-  freightId,
+  repositoryKey,
+} from '@promotions/backstage-plugin-promotions-common/internal';
+import { freightId } from '../../../planner/versions/freightId';
+import {
   haveEqualRanks,
   originOrder,
-  repositoryKey,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '../../../planner/versions/placement';
 import { EngineSnapshot, PipelineAccess } from '../../changePipeline';
 
 /** Builds finish out of order only if they overlap, so few versions are compared. */

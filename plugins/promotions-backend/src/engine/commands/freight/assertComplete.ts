@@ -6,7 +6,7 @@ import {
 import {
   formatList,
   repositoryKey,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 
 /** The artifact kind of each built-in source. Custom sources declare none, so they are not checked. */
 const KIND_BY_SOURCE = { image: 'image', chart: 'chart', git: 'commit' };

@@ -1,7 +1,5 @@
-import {
-  changeFreight,
-  hasPlanChanged,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+import { hasPlanChanged } from '@promotions/backstage-plugin-promotions-common/internal';
+import { changeFreight } from '../../../planner/pass/state/freight';
 import { EngineSnapshot } from '../../changePipeline';
 
 /**

@@ -7,29 +7,28 @@ import {
   UpdateFreightRequest,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
-  changeFreight,
   declaredOrigin,
   displayVersion,
   ENGINE_ACTOR,
-  findQualifiers,
-  followOrigins,
   freeAlias,
-  newFreightEntry,
-  freightId,
   freightMadeAt,
   fullImageName,
   hasGeneratedAlias,
   imagesIn,
   isUnlisted,
-  moveFreight,
   nextFreightColor,
-  originOrder,
   PipelineSnapshot,
-  withMadeAt,
-  appendTimeline,
   originKey,
-} from '@promotions/backstage-plugin-promotions-common/engine';
-import { TaggedImage } from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
+import { TaggedImage } from '@promotions/backstage-plugin-promotions-node/internal';
+import { changeFreight } from '../../../planner/pass/state/freight';
+import { findQualifiers } from '../../../planner/versions/qualifiers';
+import { followOrigins } from '../../../planner/pass/state/origins';
+import { newFreightEntry } from '../../../planner/versions/created';
+import { freightId } from '../../../planner/versions/freightId';
+import { moveFreight } from '../../../planner/pass/state/stays';
+import { originOrder, withMadeAt } from '../../../planner/versions/placement';
+import { appendTimeline } from '../../../planner/pass/state/appended';
 import {
   changePipeline,
   EngineSnapshot,

@@ -1,9 +1,7 @@
 import { NotFoundError } from '@backstage/errors';
-import {
-  appendTimeline,
-  displayVersion,
-  withoutRejection,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+import { displayVersion } from '@promotions/backstage-plugin-promotions-common/internal';
+import { appendTimeline } from '../../../planner/pass/state/appended';
+import { withoutRejection } from '../../../planner/pass/state/freight';
 import { changePipeline, PipelineAccess } from '../../changePipeline';
 import { Actor } from '../../callers';
 import { findFreight } from '../../lookup';

@@ -3,16 +3,16 @@ import {
   Freight,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
-  appendTimeline,
-  changeFreight,
   declaredOrigin,
   describeMissingArtifacts,
   displayVersion,
   includesArtifact,
   listMissingArtifacts,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { isTerminal } from '@promotions/backstage-plugin-promotions-node';
 import { isDeepStrictEqual } from 'node:util';
+import { appendTimeline } from '../../../planner/pass/state/appended';
+import { changeFreight } from '../../../planner/pass/state/freight';
 import {
   changePipeline,
   EngineSnapshot,

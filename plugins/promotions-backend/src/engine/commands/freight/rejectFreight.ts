@@ -1,9 +1,7 @@
 import { RejectFreightRequest } from '@promotions/backstage-plugin-promotions-common';
-import {
-  appendTimeline,
-  displayVersion,
-  withRejection,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+import { displayVersion } from '@promotions/backstage-plugin-promotions-common/internal';
+import { appendTimeline } from '../../../planner/pass/state/appended';
+import { withRejection } from '../../../planner/pass/state/freight';
 import { changePipeline, PipelineAccess } from '../../changePipeline';
 import { Actor } from '../../callers';
 import { findFreight, findStage } from '../../lookup';

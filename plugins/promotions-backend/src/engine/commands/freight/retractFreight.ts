@@ -1,12 +1,12 @@
 import { ConflictError } from '@backstage/errors';
 import {
-  appendTimeline,
-  changeFreight,
   displayVersion,
   markRetracted,
   whyNotRetractable,
   withCause,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
+import { appendTimeline } from '../../../planner/pass/state/appended';
+import { changeFreight } from '../../../planner/pass/state/freight';
 import { Actor } from '../../callers';
 import { changePipeline, PipelineAccess } from '../../changePipeline';
 import { findFreight, withoutStatus } from '../../lookup';

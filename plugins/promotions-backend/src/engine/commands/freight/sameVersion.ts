@@ -3,11 +3,11 @@ import {
   Freight,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
-  freightId,
   freightMadeAt,
   isSameImage,
   isUnlisted,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
+import { freightId } from '../../../planner/versions/freightId';
 
 /*
  * CI and subscriptions describe one build in different detail: with or without

@@ -3,11 +3,9 @@ import {
   Freight,
   UpdateFreightRequest,
 } from '@promotions/backstage-plugin-promotions-common';
-import {
-  changeFreight,
-  appendTimeline,
-  displayVersion,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+import { displayVersion } from '@promotions/backstage-plugin-promotions-common/internal';
+import { changeFreight } from '../../../planner/pass/state/freight';
+import { appendTimeline } from '../../../planner/pass/state/appended';
 import {
   changePipeline,
   EngineSnapshot,

@@ -21,11 +21,11 @@ import {
   setNameIn,
   StageGate,
   StepApproval,
-  appendTimeline,
-  withApproval,
   withEnvironment,
   withPlan,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
+import { appendTimeline } from '../../../planner/pass/state/appended';
+import { withApproval } from '../../../planner/pass/state/facts';
 import {
   approversUnavailable,
   refusalOf,

@@ -12,11 +12,11 @@ import {
   displayVersion,
   instantName,
   PipelineSnapshot,
-  appendTimeline,
-  withOverrides,
   withPlan,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { ulid } from 'ulid';
+import { appendTimeline } from '../../../planner/pass/state/appended';
+import { withOverrides } from '../../../planner/pass/state/facts';
 import {
   changePipeline,
   EngineSnapshot,

@@ -1,10 +1,10 @@
 import {
-  appendTimeline,
   ENGINE_ACTOR,
   Incident,
   personName,
   setNameIn,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
+import { appendTimeline } from '../../../planner/pass/state/appended';
 import { Invitation } from '../../../database/gates/invitations';
 import { changePipeline, PipelineAccess } from '../../changePipeline';
 

@@ -1,9 +1,7 @@
 import { NotFoundError } from '@backstage/errors';
-import {
-  appendTimeline,
-  versionIn,
-  withoutOverride,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+import { versionIn } from '@promotions/backstage-plugin-promotions-common/internal';
+import { appendTimeline } from '../../../planner/pass/state/appended';
+import { withoutOverride } from '../../../planner/pass/state/facts';
 import { changePipeline, PipelineAccess } from '../../changePipeline';
 import { Actor } from '../../callers';
 import { gateName } from './gateName';

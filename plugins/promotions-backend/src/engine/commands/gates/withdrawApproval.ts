@@ -4,9 +4,9 @@ import {
   displayVersion,
   findApproval,
   findStepApproval,
-  appendTimeline,
-  withoutApproval,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
+import { appendTimeline } from '../../../planner/pass/state/appended';
+import { withoutApproval } from '../../../planner/pass/state/facts';
 import { changePipeline, PipelineAccess } from '../../changePipeline';
 import { approvalDecision } from '../../queries/approvalDecision';
 import { Actor } from '../../callers';

@@ -5,8 +5,6 @@ import {
   Stage,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
-  appendTimeline,
-  changeFreight,
   displayVersion,
   findHold,
   hasAutoPromotion,
@@ -15,10 +13,11 @@ import {
   permissionToLift,
   selectCandidates,
   whyProtected,
-  withHolds,
-  withoutHold,
   withoutPipelinePauses,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
+import { appendTimeline } from '../../../planner/pass/state/appended';
+import { changeFreight } from '../../../planner/pass/state/freight';
+import { withHolds, withoutHold } from '../../../planner/pass/state/facts';
 import { EngineSnapshot } from '../../changePipeline';
 import { Actor } from '../../callers';
 

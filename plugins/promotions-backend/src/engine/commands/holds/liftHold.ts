@@ -4,8 +4,8 @@ import {
   findHold,
   originKey,
   permissionToLift,
-  withAcceptedChanges,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
+import { withAcceptedChanges } from '../../../planner/pass/state/desiredStates';
 import { changePipeline, PipelineAccess } from '../../changePipeline';
 import { Actor } from '../../callers';
 import { resume } from './holds';

@@ -6,7 +6,7 @@ import {
 import {
   mainOrigins,
   originKey,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { changePipeline, PipelineAccess } from '../../changePipeline';
 import { Actor } from '../../callers';
 import { assertActive, assertNotExternal, findStage } from '../../lookup';

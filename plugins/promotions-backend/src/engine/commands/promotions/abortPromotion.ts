@@ -1,12 +1,14 @@
 import { NotFoundError } from '@backstage/errors';
 import { Promotion } from '@promotions/backstage-plugin-promotions-common';
 import {
-  hasPromotionEnded,
-  appendTimeline,
   personName,
   promotionName,
+} from '@promotions/backstage-plugin-promotions-common/internal';
+import {
+  hasPromotionEnded,
   withPromotionUpdates,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '../../../planner/pass/state/work';
+import { appendTimeline } from '../../../planner/pass/state/appended';
 import { changePipeline, PipelineAccess } from '../../changePipeline';
 import { Actor } from '../../callers';
 import { endedEntry } from './endedEntry';

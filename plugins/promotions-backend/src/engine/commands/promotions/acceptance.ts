@@ -1,6 +1,3 @@
-import { EngineSnapshot } from '../../changePipeline';
-import { assertActive } from '../../lookup';
-import { assertStageUnchanged } from '../preconditions';
 import {
   CreatePromotionResponse,
   Decision,
@@ -9,7 +6,6 @@ import {
   Rollback,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
-  classifyRequest,
   displayVersion,
   isArtifactWait,
   mayNotEnter,
@@ -18,8 +14,12 @@ import {
   needsOverride,
   toRollback,
   warningsToForce,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { ConflictError } from '@backstage/errors';
+import { EngineSnapshot } from '../../changePipeline';
+import { assertActive } from '../../lookup';
+import { assertStageUnchanged } from '../preconditions';
+import { classifyRequest } from '../../../planner/pass/rollback/classifyRequest';
 import { PromotionIntent } from './intent';
 import { ResolvedSubmission } from './submission';
 import { assertNonePending } from './existingPromotion';

@@ -3,13 +3,13 @@ import {
   Promotion,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
-  appendTimeline,
   decideTogether,
-  newPromotion,
   promotionName,
-  withNewPromotions,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { ulid } from 'ulid';
+import { appendTimeline } from '../../../planner/pass/state/appended';
+import { newPromotion } from '../../../planner/pass/promotions';
+import { withNewPromotions } from '../../../planner/pass/state/work';
 import { holdAfter } from '../holds/holds';
 import { acceptRequest } from './acceptance';
 import { withRequestedOverrides } from './overrides';

@@ -3,11 +3,11 @@ import {
   Stage,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
-  appendTimeline,
-  assessRequest,
   planDefinition,
   promotionName,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
+import { appendTimeline } from '../../../planner/pass/state/appended';
+import { assessRequest } from '../../../planner/pass/requests';
 import { digestsIn, planOfMembers } from '../../approvals/reviewedPlans';
 import { Actor } from '../../callers';
 import { EngineSnapshot } from '../../changePipeline';

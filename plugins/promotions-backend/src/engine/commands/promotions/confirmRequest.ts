@@ -1,10 +1,10 @@
 import { ConflictError } from '@backstage/errors';
 import { Promotion } from '@promotions/backstage-plugin-promotions-common';
 import {
-  assessRequest,
   isMergeAwaitingUpstream,
   PipelineSnapshot,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
+import { assessRequest } from '../../../planner/pass/requests';
 import { Actor } from '../../callers';
 import { changePipeline, PipelineAccess } from '../../changePipeline';
 import { decidePromotion } from './decidePromotion';

@@ -5,7 +5,7 @@ import {
 import {
   decideTogether,
   isRetryable,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { EngineSnapshot, PipelineAccess } from '../../changePipeline';
 import {
   assertTakesPromotions,

@@ -4,11 +4,11 @@ import {
   Promotion,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
-  appendTimeline,
-  assessRequest,
   promotionName,
   withCause,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
+import { appendTimeline } from '../../../planner/pass/state/appended';
+import { assessRequest } from '../../../planner/pass/requests';
 import { Actor } from '../../callers';
 import { changePipeline, PipelineAccess } from '../../changePipeline';
 import { assertActive } from '../../lookup';

@@ -6,7 +6,7 @@ import {
   NewTimelineEntry,
   PipelineSnapshot,
   promotionName,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 
 export type EndPhase = Exclude<PromotionPhase, 'Pending' | 'Running'>;
 

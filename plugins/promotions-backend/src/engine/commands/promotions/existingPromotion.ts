@@ -4,11 +4,11 @@ import {
   Promotion,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
-  hasPromotionEnded,
   memberName,
   PipelineSnapshot,
   promotionNoun,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
+import { hasPromotionEnded } from '../../../planner/pass/state/work';
 import { PipelineAccess } from '../../changePipeline';
 import { fulfillingPromotionId } from '../preconditions';
 import { ResolvedSubmission } from './submission';

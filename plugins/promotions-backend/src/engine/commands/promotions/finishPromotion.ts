@@ -3,18 +3,20 @@ import {
   Promotion,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
-  appendTimeline,
-  authorizeTasks,
   ENGINE_ACTOR,
   Landing,
-  moveFreight,
   StoredDesiredState,
+} from '@promotions/backstage-plugin-promotions-common/internal';
+import { appendTimeline } from '../../../planner/pass/state/appended';
+import { authorizeTasks } from '../../../planner/pass/taskAuthorization';
+import {
+  moveFreight,
   withHealthChecks,
-  withLanding,
-  withPromotionUpdates,
-  withRedeployment,
-  withWrittenStates,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '../../../planner/pass/state/stays';
+import { withLanding } from '../../../planner/pass/landings';
+import { withPromotionUpdates } from '../../../planner/pass/state/work';
+import { withRedeployment } from '../../../planner/pass/redeployment';
+import { withWrittenStates } from '../../../planner/pass/state/desiredStates';
 import {
   changePipeline,
   EngineSnapshot,

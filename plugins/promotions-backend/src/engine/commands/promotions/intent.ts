@@ -8,7 +8,7 @@ import {
   PromotionGoal,
   rolledBackBy,
   toGoal,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 
 /** Repeats a failed promotion. It is a rollback only if that one was. */
 interface RetryGoal {

@@ -1,13 +1,13 @@
 import { ConflictError } from '@backstage/errors';
 import { Promotion } from '@promotions/backstage-plugin-promotions-common';
 import {
-  classifyRequest,
   decideTogether,
   isRollbackPromotion,
   setNameIn,
   whyNotJoin,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { isDeepStrictEqual } from 'node:util';
+import { classifyRequest } from '../../../planner/pass/rollback/classifyRequest';
 import { holdAfter } from '../holds/holds';
 import { acceptRequest } from './acceptance';
 import { confirmPlan } from './confirmPlan';

@@ -1,14 +1,14 @@
 import { Promotion } from '@promotions/backstage-plugin-promotions-common';
 import {
   acceptUpstreamFailure,
-  appendTimeline,
   isMergeAwaitingUpstream,
-  assessRequest,
   isOpen,
   isRollbackPromotion,
   memberDecisions,
   promotionName,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
+import { appendTimeline } from '../../../planner/pass/state/appended';
+import { assessRequest } from '../../../planner/pass/requests';
 import { Actor } from '../../callers';
 import { EngineSnapshot } from '../../changePipeline';
 import { PromotionIntent } from './intent';

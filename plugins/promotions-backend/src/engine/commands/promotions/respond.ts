@@ -6,13 +6,13 @@ import {
   PromotionRefusedError,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
-  assessRequest,
   isSourceClone,
-  listSideEffects,
   personName,
   promotionNoun,
-  promotionSteps,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
+import { assessRequest } from '../../../planner/pass/requests';
+import { listSideEffects } from '../../../planner/pass/rollback/sideEffects';
+import { promotionSteps } from '../../../planner/pass/promotions';
 import { withPlanDigest } from '../../approvals/reviewedPlans';
 import { EngineSnapshot } from '../../changePipeline';
 import { PipelineEdit } from '../../planChange';

@@ -8,7 +8,7 @@ import {
   PipelineSnapshot,
   rolledBackBy,
   whyNotRetryable,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { PipelineAccess } from '../../changePipeline';
 import { currentRetryPlan } from '../../retryPlans';
 

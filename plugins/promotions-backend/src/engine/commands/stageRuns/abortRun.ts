@@ -1,8 +1,6 @@
 import { StageRun } from '@promotions/backstage-plugin-promotions-common';
-import {
-  abortRun as abortionOf,
-  canAbort,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+import { canAbort } from '@promotions/backstage-plugin-promotions-common/internal';
+import { abortRun as abortionOf } from '../../../planner/pass/reruns';
 import { PipelineAccess } from '../../changePipeline';
 import { Actor } from '../../callers';
 import { assertPossible, changeRun } from './changeRun';

@@ -1,13 +1,10 @@
 import { ConflictError } from '@backstage/errors';
 import { StageRun } from '@promotions/backstage-plugin-promotions-common';
-import {
-  leadingRun,
-  Possible,
-  RunChanges,
-  append,
-  withRuns,
-  withTaskUpdates,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+import { Possible } from '@promotions/backstage-plugin-promotions-common/internal';
+import { leadingRun } from '../../../planner/pass/runsTogether';
+import { RunChanges } from '../../../planner/pass/reruns';
+import { append } from '../../../planner/pass/state/appended';
+import { withRuns, withTaskUpdates } from '../../../planner/pass/state/work';
 import {
   changePipeline,
   EngineSnapshot,

@@ -3,12 +3,10 @@ import {
   Measurements,
   PromotionPhase,
 } from '@promotions/backstage-plugin-promotions-common';
-import {
-  taskEnded,
-  append,
-  withHealthChecks,
-  withTaskUpdates,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+import { taskEnded } from '../../../planner/pass/tasks';
+import { append } from '../../../planner/pass/state/appended';
+import { withHealthChecks } from '../../../planner/pass/state/stays';
+import { withTaskUpdates } from '../../../planner/pass/state/work';
 import { TaskLease } from '../../../database/Store';
 import {
   changePipeline,

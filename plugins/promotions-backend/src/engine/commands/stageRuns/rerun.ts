@@ -4,14 +4,16 @@ import {
   StageRun,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
-  authorizeTasks,
   canRerun,
   decideTogether,
-  planTasks,
-  rerunRun,
-  waitingFor,
   TimelineData,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
+import {
+  authorizeTasks,
+  planTasks,
+} from '../../../planner/pass/taskAuthorization';
+import { rerunRun } from '../../../planner/pass/reruns';
+import { waitingFor } from '../../../planner/pass/requests';
 import { clearanceOf } from '../../../database/changeLog/writes';
 import { NO_ENVIRONMENTS } from '../../../outbound/environments/Environments';
 import { stagesOf } from '../../../outbound/createOutbounds';

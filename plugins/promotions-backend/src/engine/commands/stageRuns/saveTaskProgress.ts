@@ -1,5 +1,5 @@
 import { StageTask } from '@promotions/backstage-plugin-promotions-common';
-import { withTaskUpdates } from '@promotions/backstage-plugin-promotions-common/engine';
+import { withTaskUpdates } from '../../../planner/pass/state/work';
 import { TaskLease } from '../../../database/Store';
 import { changePipeline, PipelineAccess } from '../../changePipeline';
 

@@ -1,9 +1,9 @@
 import {
   Artifact,
   Freight,
+  artifactRevisions,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
-  artifactRevisions,
   artifactSlot,
   isFileHash,
   isPlaceholder,
@@ -11,7 +11,7 @@ import {
   versionScorer,
   parseReference,
   withJoinedDigests,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { WrittenField } from '../../../database/promotions/versionFields';
 
 const isVersion = (text: string) =>

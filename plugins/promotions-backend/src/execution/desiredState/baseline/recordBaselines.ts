@@ -5,10 +5,10 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   baselineDestination,
-  freightId,
   mainOrigins,
-  withBaseline,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
+import { freightId } from '../../../planner/versions/freightId';
+import { withBaseline } from '../../../planner/pass/state/freight';
 import {
   RECENT_PROMOTIONS,
   WritingStep,

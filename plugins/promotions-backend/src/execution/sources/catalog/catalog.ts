@@ -1,6 +1,6 @@
 import { AuthService } from '@backstage/backend-plugin-api';
 import { Entity } from '@backstage/catalog-model';
-import { compares } from '@promotions/backstage-plugin-promotions-common/engine';
+import { compares } from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   ConditionReport,
   ConditionSource,

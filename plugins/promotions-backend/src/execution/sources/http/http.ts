@@ -1,12 +1,12 @@
 import {
   FREIGHT_FIELDS,
   sourceVariables,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   ConditionReport,
   createConditionSource,
 } from '@promotions/backstage-plugin-promotions-node';
-import { Diagnosing } from '@promotions/backstage-plugin-promotions-node/engine';
+import { Diagnosing } from '@promotions/backstage-plugin-promotions-node/internal';
 import { z } from 'zod';
 import { redactUrl } from '../../../outbound/urls';
 import {

@@ -7,7 +7,7 @@ import {
   noSuchFile,
   TerminalError,
 } from '@promotions/backstage-plugin-promotions-node';
-import { followLinks } from '@promotions/backstage-plugin-promotions-node/engine';
+import { followLinks } from '@promotions/backstage-plugin-promotions-node/internal';
 import createIgnore from 'ignore';
 import { copyFile } from 'node:fs/promises';
 import { basename, dirname, relative, sep } from 'node:path';

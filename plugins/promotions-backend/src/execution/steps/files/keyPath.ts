@@ -2,7 +2,7 @@ import {
   invalidKeyMessage,
   KeySegment,
   splitKey,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { TerminalError } from '@promotions/backstage-plugin-promotions-node';
 
 export type { KeySegment };

@@ -2,7 +2,7 @@ import {
   isExactNumber,
   isJsonNumber,
   toLongNumber,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 
 /** Returns what to use for a number, given its value and its text in the file. */
 export type ReadNumber = (value: unknown, written: string) => unknown;

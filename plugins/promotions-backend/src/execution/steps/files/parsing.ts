@@ -2,7 +2,7 @@ import {
   checkExpression,
   evaluateExpression,
   ExpressionError,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   readTextFile,
   StepContext,

@@ -1,5 +1,5 @@
 import { StepVersionField } from '@promotions/backstage-plugin-promotions-common';
-import { isRecord } from '@promotions/backstage-plugin-promotions-common/engine';
+import { isRecord } from '@promotions/backstage-plugin-promotions-common/internal';
 import { StepRunner } from '@promotions/backstage-plugin-promotions-node';
 
 /** The declarations of the steps that take `updateFields`. */

@@ -2,7 +2,7 @@ import {
   changeOutput,
   StepResult,
 } from '@promotions/backstage-plugin-promotions-node';
-import { openTextFile } from '@promotions/backstage-plugin-promotions-node/engine';
+import { openTextFile } from '@promotions/backstage-plugin-promotions-node/internal';
 import { z } from 'zod';
 import { restoreLongNumbers } from '../../../lib/longNumbers';
 import { KeySegment, parseKey } from './keyPath';

@@ -1,4 +1,4 @@
-import { LongNumber } from '@promotions/backstage-plugin-promotions-common/engine';
+import { LongNumber } from '@promotions/backstage-plugin-promotions-common/internal';
 
 /** A value that both YAML and JSON can represent. */
 export type Value =

@@ -1,7 +1,7 @@
 import {
   isLongNumber,
   LongNumber,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { TerminalError } from '@promotions/backstage-plugin-promotions-node';
 import { Span } from '../files/brackets';
 import { formatPosition } from '../files/errors';

@@ -1,7 +1,7 @@
 import {
   isLongNumber,
   toLongNumber,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { TerminalError } from '@promotions/backstage-plugin-promotions-node';
 import { AST, ParseError, parseTOML } from 'toml-eslint-parser';
 import { doubleQuoted, FileFormat, FileNode, syntaxError } from './fileTree';

@@ -2,7 +2,7 @@ import {
   evaluateExpression,
   stringifyExactJson,
   toLongNumber,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   createStepRunner,
   durationField,

@@ -1,4 +1,4 @@
-import { formatDuration } from '@promotions/backstage-plugin-promotions-common/engine';
+import { formatDuration } from '@promotions/backstage-plugin-promotions-common';
 import {
   OutboundResponse,
   StepContext,

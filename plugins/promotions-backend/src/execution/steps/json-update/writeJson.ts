@@ -1,7 +1,7 @@
 import {
   isLongNumber,
   stringifyExactJson,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { Value } from '../files/value';
 
 /** The formatting of a JSON file. */

@@ -1,10 +1,10 @@
-import { isRecord } from '@promotions/backstage-plugin-promotions-common/engine';
+import { isRecord } from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   kindOf,
   readTextFile,
   TerminalError,
 } from '@promotions/backstage-plugin-promotions-node';
-import { followLinks } from '@promotions/backstage-plugin-promotions-node/engine';
+import { followLinks } from '@promotions/backstage-plugin-promotions-node/internal';
 import { dirname, join, relative } from 'node:path';
 import { readYamlDocuments } from '../yaml';
 import { findKustomization } from './findKustomization';

@@ -2,7 +2,7 @@ import {
   kindOf,
   TerminalError,
 } from '@promotions/backstage-plugin-promotions-node';
-import { followLinks } from '@promotions/backstage-plugin-promotions-node/engine';
+import { followLinks } from '@promotions/backstage-plugin-promotions-node/internal';
 import { join } from 'node:path';
 
 /** File names that kustomize recognizes. */

@@ -1,7 +1,7 @@
 import {
   isRecord,
   splitImage,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 
 export type Manifest = Record<string, unknown>;
 

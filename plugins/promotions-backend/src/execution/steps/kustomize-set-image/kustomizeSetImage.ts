@@ -1,4 +1,4 @@
-import { isRecord } from '@promotions/backstage-plugin-promotions-common/engine';
+import { isRecord } from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   changeOutput,
   createStepRunner,

@@ -1,7 +1,7 @@
 import {
   formatCodeList,
   fullImageName,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { TerminalError } from '@promotions/backstage-plugin-promotions-node';
 import { applyEntries, Manifest, repositoryOf, TracedUse } from './imageUses';
 import { isPlainName, OverlayImages } from './OverlayReader';

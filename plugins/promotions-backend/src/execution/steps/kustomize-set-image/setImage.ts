@@ -1,5 +1,5 @@
 import { TerminalError } from '@promotions/backstage-plugin-promotions-node';
-import { isRecord } from '@promotions/backstage-plugin-promotions-common/engine';
+import { isRecord } from '@promotions/backstage-plugin-promotions-common/internal';
 import { KeySegment } from '../files/keyPath';
 import { editYaml, readYamlDocuments } from '../yaml';
 

@@ -3,7 +3,7 @@ import {
   Promotion,
   Stage,
 } from '@promotions/backstage-plugin-promotions-common';
-import { setName } from '@promotions/backstage-plugin-promotions-common/engine';
+import { setName } from '@promotions/backstage-plugin-promotions-common/internal';
 import { createStepRunner } from '@promotions/backstage-plugin-promotions-node';
 import { parseEntityRef, stringifyEntityRef } from '@backstage/catalog-model';
 import { z } from 'zod';

@@ -2,7 +2,7 @@ import { isError } from '@backstage/errors';
 import {
   NAME_HELP,
   NAME_PATTERN,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { createStepRunner } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
 import { changeFreightByStep } from '../../../engine/commands/stepEffects';

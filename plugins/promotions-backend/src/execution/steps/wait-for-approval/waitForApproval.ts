@@ -6,7 +6,7 @@ import {
   normalizeApprover,
   stepApprovalId,
   stepApprovals,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   createStepRunner,
   durationField,

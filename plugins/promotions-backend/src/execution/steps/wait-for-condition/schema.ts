@@ -4,7 +4,7 @@ import {
   CONDITION_TYPE_PATTERN,
   NAME_HELP,
   NAME_PATTERN,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { z } from 'zod';
 import { durationField } from '@promotions/backstage-plugin-promotions-node';
 

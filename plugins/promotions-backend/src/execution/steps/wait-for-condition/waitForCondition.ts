@@ -1,5 +1,5 @@
 import { ConditionGate } from '@promotions/backstage-plugin-promotions-common';
-import { evaluateStepCondition } from '@promotions/backstage-plugin-promotions-common/engine';
+import { evaluateStepCondition } from '@promotions/backstage-plugin-promotions-common/internal';
 import { createStepRunner } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
 import { readSnapshot } from '../../../engine/changePipeline';

@@ -6,16 +6,16 @@ import {
   conditionAt,
   evaluateTargets,
   findExpectedWait,
-  hasArrived,
   reportAbout,
   rolloutState,
-  withoutDeferredFailures,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   createStepRunner,
   StepContext,
 } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
+import { hasArrived } from '../../../planner/pass/deployments/arrived';
+import { withoutDeferredFailures } from '../../../planner/pass/deferredFailures';
 import { readSnapshot } from '../../../engine/changePipeline';
 import { WAITING_STEPS } from '../../../engine/wokenSteps';
 import {

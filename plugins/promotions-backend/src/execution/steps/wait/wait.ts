@@ -1,5 +1,5 @@
 import { formatDuration } from '@promotions/backstage-plugin-promotions-common';
-import { instantName } from '@promotions/backstage-plugin-promotions-common/engine';
+import { instantName } from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   createStepRunner,
   durationField,

@@ -5,7 +5,7 @@ import {
   readTextFile,
   writeTextFile,
 } from '@promotions/backstage-plugin-promotions-node';
-import { followLinks } from '@promotions/backstage-plugin-promotions-node/engine';
+import { followLinks } from '@promotions/backstage-plugin-promotions-node/internal';
 import { z } from 'zod';
 import { mergeYaml } from '../yaml';
 import { YamlFile } from './mergeYaml';

@@ -1,4 +1,4 @@
-import { isLongNumber } from '@promotions/backstage-plugin-promotions-common/engine';
+import { isLongNumber } from '@promotions/backstage-plugin-promotions-common/internal';
 import { TerminalError } from '@promotions/backstage-plugin-promotions-node';
 import {
   Document,

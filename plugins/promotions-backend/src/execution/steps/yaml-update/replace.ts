@@ -1,4 +1,4 @@
-import { isLongNumber } from '@promotions/backstage-plugin-promotions-common/engine';
+import { isLongNumber } from '@promotions/backstage-plugin-promotions-common/internal';
 import { CST, isMap, isScalar, isSeq, Node, Scalar } from 'yaml';
 import { isBlock } from './document';
 import { columnAt, indented, lineBreakAt, lineEnd } from './lines';

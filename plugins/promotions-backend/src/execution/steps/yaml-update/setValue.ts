@@ -1,4 +1,4 @@
-import { isLongNumber } from '@promotions/backstage-plugin-promotions-common/engine';
+import { isLongNumber } from '@promotions/backstage-plugin-promotions-common/internal';
 import { Document, isMap, isSeq, Node, Pair } from 'yaml';
 import { KeySegment } from '../files/keyPath';
 import {

@@ -1,7 +1,7 @@
 import {
   isLongNumber,
   stringifyExactJson,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { isDeepStrictEqual } from 'node:util';
 import { Document, parse, Scalar, ScalarTag, visit } from 'yaml';
 import { Value } from '../files/value';

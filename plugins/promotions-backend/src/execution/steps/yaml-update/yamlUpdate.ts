@@ -1,4 +1,4 @@
-import { formatOfFile } from '@promotions/backstage-plugin-promotions-common/engine';
+import { formatOfFile } from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   changeOutput,
   createStepRunner,

@@ -7,7 +7,7 @@ import {
   StepRecord,
   TraceContext,
 } from '@promotions/backstage-plugin-promotions-common';
-import { PromotionFacts } from '@promotions/backstage-plugin-promotions-common/engine';
+import { PromotionFacts } from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   createStepRunner,
   StepCondition,

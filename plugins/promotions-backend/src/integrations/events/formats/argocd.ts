@@ -3,7 +3,7 @@ import {
   argoCdDeployment,
   argoCdState,
   pickSet,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { z } from 'zod';
 import { parseAs } from '../../../lib/http/parse';
 import { isManifestCommit } from '../../reportResolver/observations';

@@ -11,7 +11,7 @@ import {
   namesOwnResource,
   pickSet,
   readFluxCause,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { z } from 'zod';
 import { parseAs } from '../../../lib/http/parse';
 import { EventRefusedError } from '../errors';

@@ -1,4 +1,4 @@
-import { operations } from '@promotions/backstage-plugin-promotions-common/engine';
+import { operations } from '@promotions/backstage-plugin-promotions-common/internal';
 import * as fc from 'fast-check';
 import { InputError, ServiceUnavailableError } from '@backstage/errors';
 import {

@@ -3,7 +3,7 @@ import {
   operations,
   OperationTypes,
   PendingEvent,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { SeenRevisions } from '../../../database/Store';
 import { canonicalRef } from '../../../lib/entityRef';
 import { parseAs } from '../../../lib/http/parse';

@@ -2,7 +2,7 @@ import {
   ArgoCdFacts,
   argoCdFacts,
   argoCdState,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+} from '@promotions/backstage-plugin-promotions-node/internal';
 import { z } from 'zod';
 import { PollConfig } from '../Sender';
 import { list } from './list';

@@ -1,5 +1,5 @@
 import { fluxOutcome } from '@promotions/backstage-plugin-promotions-node';
-import { readFluxStatus } from '@promotions/backstage-plugin-promotions-node/engine';
+import { readFluxStatus } from '@promotions/backstage-plugin-promotions-node/internal';
 import { z } from 'zod';
 import { AWAIT_TESTS, ORIGIN_UNKNOWN } from '../formats/flux';
 import { PollConfig } from '../Sender';

@@ -2,7 +2,7 @@ import { OutboundResponse } from '@promotions/backstage-plugin-promotions-node';
 import { readFile } from 'node:fs/promises';
 import { z } from 'zod';
 import { PollConfig } from '../Sender';
-import { ConnectionError } from '@promotions/backstage-plugin-promotions-node/engine';
+import { ConnectionError } from '@promotions/backstage-plugin-promotions-node/internal';
 import { checkedFetch } from '../../../outbound/fetch';
 import { systemLookup } from '../../../outbound/lookup';
 import { redactUrl } from '../../../outbound/urls';

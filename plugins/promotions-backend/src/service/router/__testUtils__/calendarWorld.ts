@@ -5,7 +5,7 @@ import {
   RESOURCE_TYPE_PROMOTIONS_STAGE,
   stageReadPermission,
 } from '@promotions/backstage-plugin-promotions-common';
-import { operations } from '@promotions/backstage-plugin-promotions-common/engine';
+import { operations } from '@promotions/backstage-plugin-promotions-common/internal';
 import { TestDatabase } from '@promotions/testkit/databases';
 import {
   ADA,

@@ -1,4 +1,4 @@
-import { Operation } from '@promotions/backstage-plugin-promotions-common/engine';
+import { Operation } from '@promotions/backstage-plugin-promotions-common/internal';
 import { Response } from 'supertest';
 
 /**

@@ -6,11 +6,11 @@ import {
 import {
   GENERATED_REF,
   normalizePipeline,
-  withConditions,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { component, createTestApi } from '@promotions/testkit/api';
 import { TestDatabases } from '@promotions/testkit/databases';
 import { goodDocument } from '@promotions/testkit/fixtures';
+import { withConditions } from '../../../planner/pass/state/conditions';
 import { GeneratedStore } from '../../../database/generated/GeneratedStore';
 import { toStoredEntity } from '../../../database/pipelines/storedEntity';
 import { changePipeline } from '../../../engine/changePipeline';

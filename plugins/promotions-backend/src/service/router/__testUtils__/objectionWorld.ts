@@ -6,7 +6,7 @@ import {
 import {
   normalizeStage,
   ObjectionKind,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { autoPromotionPolicy, createTestApi } from '@promotions/testkit/api';
 import { TestDatabase } from '@promotions/testkit/databases';
 import { pipeline } from '@promotions/testkit/fixtures';

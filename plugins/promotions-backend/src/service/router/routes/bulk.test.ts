@@ -1,6 +1,4 @@
-import { upgradeStoredData } from '../../../engine/upgrade/upgradeStoredData';
 import { Gate } from '@promotions/backstage-plugin-promotions-common';
-import { VersionSearch } from '@promotions/backstage-plugin-promotions-common/engine';
 import { approvalGate } from '@promotions/testkit/engine';
 import { describeEachDatabase } from '@promotions/testkit/databases';
 import {
@@ -9,6 +7,8 @@ import {
   pendingEvent,
 } from '@promotions/testkit/fixtures';
 import { ALLOW, BEN, component, DENY } from '@promotions/testkit/api';
+import { upgradeStoredData } from '../../../engine/upgrade/upgradeStoredData';
+import { VersionSearch } from '../../../planner/versions/search/VersionSearch';
 import { Store } from '../../../database/Store';
 import { isPostgres, rowsOf } from '../../../database/sql/dialect';
 import { downTo } from '../../../database/__testUtils__/migrations';

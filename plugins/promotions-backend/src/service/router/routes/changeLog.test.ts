@@ -1,4 +1,3 @@
-import { upgradeStoredData } from '../../../engine/upgrade/upgradeStoredData';
 import { mockServices } from '@backstage/backend-test-utils';
 import {
   AuthorizeResult,
@@ -8,7 +7,6 @@ import {
   ChangeLogEntry,
   StepRecord,
 } from '@promotions/backstage-plugin-promotions-common';
-import { appendTimeline } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   ADA,
   ALLOW,
@@ -22,6 +20,8 @@ import {
 import { describeEachDatabase } from '@promotions/testkit/databases';
 import { aPolicy, linearPipeline } from '@promotions/testkit/engine';
 import { goodDocument } from '@promotions/testkit/fixtures';
+import { upgradeStoredData } from '../../../engine/upgrade/upgradeStoredData';
+import { appendTimeline } from '../../../planner/pass/state/appended';
 import { service } from '../../../catalog/templates/__testUtils__/service';
 import { downTo } from '../../../database/__testUtils__/migrations';
 import { updateEntry } from '../../../database/changeLog/entries';

@@ -6,7 +6,7 @@ import {
   StagePermission,
   stageReadPermission,
 } from '@promotions/backstage-plugin-promotions-common';
-import { OVERRIDE_WAIT } from '@promotions/backstage-plugin-promotions-common/engine';
+import { OVERRIDE_WAIT } from '../../../planner/pass/requests';
 import { Engine } from '../../../engine/createEngine';
 import { Caller } from '../../../permissions/Caller';
 import { WaitInStage } from '../../../database/Store';

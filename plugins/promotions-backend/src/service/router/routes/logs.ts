@@ -2,8 +2,8 @@ import {
   LogPage,
   LogQuery,
 } from '@promotions/backstage-plugin-promotions-common';
-import { hasPromotionEnded } from '@promotions/backstage-plugin-promotions-common/engine';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { hasPromotionEnded } from '../../../planner/pass/state/work';
 import { WorkRef } from '../../../database/Store';
 import { Handlers, HandlerSources } from '../handlers';
 import { RouterStore } from '../store';

@@ -3,7 +3,7 @@ import {
   EngineHealth,
   openApiDocument,
 } from '@promotions/backstage-plugin-promotions-common';
-import { operations } from '@promotions/backstage-plugin-promotions-common/engine';
+import { operations } from '@promotions/backstage-plugin-promotions-common/internal';
 import { Router } from 'express';
 import { DocumentValidator } from '../../validation/DocumentValidator';
 import { Handlers, HandlerSources } from '../handlers';

@@ -1,4 +1,4 @@
-import { operations } from '@promotions/backstage-plugin-promotions-common/engine';
+import { operations } from '@promotions/backstage-plugin-promotions-common/internal';
 import { describeAnyDatabase } from '@promotions/testkit/databases';
 import { ADA, createTestApi } from '@promotions/testkit/api';
 import { expectResponse } from '../__testUtils__/expectResponse';

@@ -1,4 +1,4 @@
-import { assignmentsOf } from '@promotions/backstage-plugin-promotions-common/engine';
+import { assignmentsOf } from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   listTemplates,
   previewRollout,

@@ -6,9 +6,7 @@ import {
 import {
   decide,
   normalizePipeline,
-  stageFacts,
-  stageFindings,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { describeAnyDatabase } from '@promotions/testkit/databases';
 import {
   ADA,
@@ -20,6 +18,8 @@ import {
   TestEngineOptions,
 } from '@promotions/testkit/engine';
 import { goodDocument } from '@promotions/testkit/fixtures';
+import { stageFacts } from '../../../planner/findings/collectFacts';
+import { stageFindings } from '../../../planner/findings/stageFindings';
 import { readSnapshot } from '../../../engine/changePipeline';
 
 const COMMIT = '103d'.repeat(10);

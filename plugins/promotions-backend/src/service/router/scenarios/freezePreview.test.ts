@@ -3,7 +3,7 @@ import {
   FreezePreview,
   MatrixPage,
 } from '@promotions/backstage-plugin-promotions-common';
-import { operations } from '@promotions/backstage-plugin-promotions-common/engine';
+import { operations } from '@promotions/backstage-plugin-promotions-common/internal';
 import { describeAnyDatabase } from '@promotions/testkit/databases';
 import { BEN, component, declared } from '@promotions/testkit/api';
 import { calendarWorld } from '../__testUtils__/calendarWorld';

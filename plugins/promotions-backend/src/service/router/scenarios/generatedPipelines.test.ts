@@ -3,7 +3,7 @@ import {
   decide,
   displayVersion,
   GENERATED_REF,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { describeEachDatabase } from '@promotions/testkit/databases';
 import { ADA, aFreeze, aPolicy } from '@promotions/testkit/engine';
 import { matchPipelines } from '../../../database/identityMatching/matchPipelines';

@@ -1,8 +1,5 @@
 import { Gate } from '@promotions/backstage-plugin-promotions-common';
-import {
-  normalizeStage,
-  withLanding,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+import { normalizeStage } from '@promotions/backstage-plugin-promotions-common/internal';
 import { describeAnyDatabase } from '@promotions/testkit/databases';
 import {
   ADA,
@@ -11,6 +8,7 @@ import {
   createTestEngine,
 } from '@promotions/testkit/engine';
 import { pipeline } from '@promotions/testkit/fixtures';
+import { withLanding } from '../../../planner/pass/landings';
 import { changePipeline } from '../../../engine/changePipeline';
 
 const steps = [{ uses: 'compose-output', with: { done: true } }];

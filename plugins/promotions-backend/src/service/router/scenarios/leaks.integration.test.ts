@@ -1,7 +1,7 @@
 import {
   Operation,
   operations,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { describeSqlite } from '@promotions/testkit/databases';
 import { ADA, ALLOW, BEN } from '@promotions/testkit/api';
 import {

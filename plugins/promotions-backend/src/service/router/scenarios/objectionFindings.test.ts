@@ -1,4 +1,4 @@
-import { explainStage } from '@promotions/backstage-plugin-promotions-common/engine';
+import { explainStage } from '@promotions/backstage-plugin-promotions-common/internal';
 import { describeSqlite } from '@promotions/testkit/databases';
 import { until } from '@promotions/testkit/engine';
 import { changeOutside } from '../../../engine/__testUtils__/changeOutside';

@@ -3,7 +3,7 @@ import {
   MatrixRow,
   Promotion,
 } from '@promotions/backstage-plugin-promotions-common';
-import { EFFECTS } from '@promotions/backstage-plugin-promotions-common/engine';
+import { EFFECTS } from '@promotions/backstage-plugin-promotions-common/internal';
 import { createTestApi } from '@promotions/testkit/api';
 import { describeSqlite } from '@promotions/testkit/databases';
 import { goodDocument, pipeline } from '@promotions/testkit/fixtures';

@@ -8,7 +8,7 @@ import {
   InboxItem,
   promotionCreatePermission,
 } from '@promotions/backstage-plugin-promotions-common';
-import { wayBack } from '@promotions/backstage-plugin-promotions-common/engine';
+import { wayBack } from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   ADA,
   ALLOW,

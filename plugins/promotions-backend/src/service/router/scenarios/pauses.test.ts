@@ -3,7 +3,7 @@ import {
   holdManagePermission,
   promotionCreatePermission,
 } from '@promotions/backstage-plugin-promotions-common';
-import { permissionToLift } from '@promotions/backstage-plugin-promotions-common/engine';
+import { permissionToLift } from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   ADA,
   ALLOW,

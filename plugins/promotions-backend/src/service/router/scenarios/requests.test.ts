@@ -1,4 +1,4 @@
-import { explainStage } from '@promotions/backstage-plugin-promotions-common/engine';
+import { explainStage } from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   ADA,
   BEN,

@@ -1,4 +1,4 @@
-import { operations } from '@promotions/backstage-plugin-promotions-common/engine';
+import { operations } from '@promotions/backstage-plugin-promotions-common/internal';
 import { ALLOW, createTestApi, DENY } from '@promotions/testkit/api';
 import { describeAnyDatabase } from '@promotions/testkit/databases';
 import { aFreeze } from '@promotions/testkit/engine';

@@ -1,5 +1,5 @@
 import { Board } from '@promotions/backstage-plugin-promotions-common';
-import { operations } from '@promotions/backstage-plugin-promotions-common/engine';
+import { operations } from '@promotions/backstage-plugin-promotions-common/internal';
 import { createTestApi } from '@promotions/testkit/api';
 import { describeAnyDatabase } from '@promotions/testkit/databases';
 import { expectResponse } from '../__testUtils__/expectResponse';

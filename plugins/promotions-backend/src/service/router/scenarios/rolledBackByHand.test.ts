@@ -1,5 +1,5 @@
 import { Board } from '@promotions/backstage-plugin-promotions-common';
-import { explainStage } from '@promotions/backstage-plugin-promotions-common/engine';
+import { explainStage } from '@promotions/backstage-plugin-promotions-common/internal';
 import { createTestApi } from '@promotions/testkit/api';
 import { describeEachDatabase } from '@promotions/testkit/databases';
 import { linearPipeline } from '@promotions/testkit/engine';

@@ -3,7 +3,7 @@ import {
   Calendar,
   RuleReach,
 } from '@promotions/backstage-plugin-promotions-common';
-import { operations } from '@promotions/backstage-plugin-promotions-common/engine';
+import { operations } from '@promotions/backstage-plugin-promotions-common/internal';
 import { describeEachDatabase } from '@promotions/testkit/databases';
 import { calendarWorld } from '../__testUtils__/calendarWorld';
 import { expectResponse } from '../__testUtils__/expectResponse';

@@ -3,7 +3,7 @@ import {
   freightVersion,
   PolicyPreview,
 } from '@promotions/backstage-plugin-promotions-common';
-import { operations } from '@promotions/backstage-plugin-promotions-common/engine';
+import { operations } from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   ADA,
   BEN,

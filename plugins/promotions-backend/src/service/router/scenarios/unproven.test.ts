@@ -1,12 +1,9 @@
 import { Board, Gate } from '@promotions/backstage-plugin-promotions-common';
-import {
-  EvidenceGap,
-  moveFreight,
-  recordEvidence,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+import { EvidenceGap } from '@promotions/backstage-plugin-promotions-common/internal';
 import { createTestApi } from '@promotions/testkit/api';
 import { describeAnyDatabase } from '@promotions/testkit/databases';
 import { linearPipeline } from '@promotions/testkit/engine';
+import { moveFreight, recordEvidence } from '../../../planner/pass/state/stays';
 import { changePipeline, EngineSnapshot } from '../../../engine/changePipeline';
 import { OutboxRecorder } from '../../../integrations/outbox/__testUtils__/OutboxRecorder';
 

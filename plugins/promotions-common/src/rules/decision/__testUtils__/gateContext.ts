@@ -5,7 +5,7 @@ import {
   minutesAgo,
   NOW,
   someFreight,
-} from '../../../__testUtils__/builders';
+} from '@promotions/testkit/snapshots';
 import { GateContext } from '../../gates/GateRule';
 import { Approval, PipelineSnapshot } from '../../../model';
 import { SnapshotIndex } from '../../lookup/SnapshotIndex';

@@ -6,7 +6,7 @@ import {
   MINUTE,
   minutesAgo,
   someFreight,
-} from '../../../__testUtils__/builders';
+} from '@promotions/testkit/snapshots';
 import {
   Approval,
   AvailabilityStrategy,

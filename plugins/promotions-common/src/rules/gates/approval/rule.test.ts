@@ -1,4 +1,4 @@
-import { MINUTE, minutesAgo, NOW } from '../../../__testUtils__/builders';
+import { MINUTE, minutesAgo, NOW } from '@promotions/testkit/snapshots';
 import {
   anApproval,
   aGateContext,

@@ -8,7 +8,7 @@ import {
   minutesAgo,
   NOW,
   someFreight,
-} from '../../../__testUtils__/builders';
+} from '@promotions/testkit/snapshots';
 import { aGateContext } from '../../decision/__testUtils__/gateContext';
 import { SnapshotIndex } from '../../lookup/SnapshotIndex';
 import { Condition, ConditionGate, FreightWithStatus } from '../../../model';

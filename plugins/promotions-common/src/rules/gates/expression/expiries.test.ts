@@ -3,7 +3,7 @@ import {
   aSnapshot,
   aStage,
   minutesAgo,
-} from '../../../__testUtils__/builders';
+} from '@promotions/testkit/snapshots';
 import { aGateContext } from '../../decision/__testUtils__/gateContext';
 import { SnapshotIndex } from '../../lookup/SnapshotIndex';
 import { expressionRule } from './rule';

@@ -1,1 +1,0 @@
-export { planProblems } from './planProblems';

@@ -1,3 +1,0 @@
-export * from './planRetry';
-export * from './retryable';
-export * from './reusableSteps';

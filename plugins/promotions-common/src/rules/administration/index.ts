@@ -1,3 +1,0 @@
-export * from './fleetEnvironment';
-export * from './renames';
-export * from './rules';
