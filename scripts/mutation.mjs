@@ -1,4 +1,4 @@
-// Mutation testing for the rules in promotions-common.
+// Mutation testing for the rules in promotions-common, and the backend's planner.
 //
 // - `yarn mutation`: all rules
 // - `yarn mutation windows`: the rules in src/windows
@@ -13,7 +13,8 @@ import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 const RULES = [
-  'pass',
+  'planner/pass',
+  'planner/steps',
   'rules/administration',
   'rules/availability',
   'rules/candidate',
@@ -32,13 +33,11 @@ const RULES = [
 const EXTRA_TESTS = {
   'rules/decision': ['rules/candidate'],
   'rules/gates': ['rules/decision', 'document'],
-  'execution/lifecycle': ['pass'],
   'document/gates': ['document', 'rules/gates'],
 };
 const MIN_SCORE = 0.9;
 
 const root = path.resolve(path.dirname(fileURLToPath(import.meta.url)), '..');
-const common = path.join(root, 'plugins/promotions-common');
 const results = path.join(root, '.test-results/mutation');
 
 const selected = process.argv.slice(2);
@@ -63,6 +62,8 @@ process.exit(failed > 0 ? 1 : 0);
 function mutate(target) {
   const name = target.replace(/\.ts$/, '').replaceAll('/', '-');
   const report = path.join(results, name);
+  const plugin = target.startsWith('planner/') ? 'backend' : 'common';
+  const cwd = path.join(root, `plugins/promotions-${plugin}`);
   mkdirSync(report, { recursive: true });
   const { status, signal } = spawnSync(
     process.execPath,
@@ -74,10 +75,10 @@ function mutate(target) {
       patterns(target).join(','),
       '--tempDirName',
       // One sandbox per process, because Stryker deletes it on exit.
-      path.relative(common, path.join(report, `sandbox-${process.pid}`)),
+      path.relative(cwd, path.join(report, `sandbox-${process.pid}`)),
     ],
     {
-      cwd: common,
+      cwd,
       stdio: 'inherit',
       env: {
         ...process.env,

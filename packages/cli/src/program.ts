@@ -1,22 +1,14 @@
 import { Command, CommanderError } from 'commander';
-import { collect, declareServerCommands } from './commands/declare';
+import {
+  CommandModule,
+  Lazy,
+  collect,
+  declareServerCommands,
+} from './commands/declare';
 import { CliError, ExitCode } from './exitCodes';
 import { Io, print, printJson, sanitize } from './io';
 import { withServerOptions } from './server/options';
 import { VERSION_TEXT } from './version';
-
-/** The exports of a command's module. `run` returns the exit code. */
-interface CommandModule<A, O> {
-  run(args: A, options: O, io: Io): Promise<number>;
-}
-
-/**
- * Creates an action that loads its module on first use. `args` has one item for
- * each positional argument, including each value of a variadic one.
- */
-export type Lazy = <A extends string[], O>(
-  load: () => Promise<CommandModule<A, O>>,
-) => (this: Command) => Promise<void>;
 
 /** Declares the commands. Import nothing heavy here: every start loads it. */
 export function createProgram(lazy: Lazy, program = new Command()): Command {

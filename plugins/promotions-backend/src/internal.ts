@@ -37,12 +37,7 @@ export { buildBoard } from './engine/queries/board';
 /** @internal */
 export { type Actor, type EventSender } from './engine/callers';
 /** @internal */
-export {
-  changePipeline,
-  type EngineSnapshot,
-  type PipelineAccess,
-  readSnapshot,
-} from './engine/changePipeline';
+export { changePipeline, readSnapshot } from './engine/changePipeline';
 /** @internal */
 export {
   type Engine,
@@ -188,3 +183,5 @@ export { isNews } from './integrations/reportResolver/observations';
 /** @internal */
 export { getStatusAction } from './service/actions/getStatus';
 export { RestoreCatchUp } from './integrations/restore/RestoreCatchUp';
+export type { EngineSnapshot } from './engine/administration/rules';
+export type { PipelineAccess } from './engine/PipelineAccess';

@@ -13,6 +13,7 @@ import { OutboundResponse } from './outbound';
 import { ForgeBusyError, ForgeCall } from './pullRequests';
 import { parseJson } from './registry/responses';
 import { readRequestedDelay } from './requestedDelay';
+import { ForgeDialect } from './ForgeDialect';
 
 const MAX_BYTES = 4 * 1024 * 1024;
 const MAX_TEXT_LENGTH = 300;
@@ -30,31 +31,6 @@ export interface ForgeRequest {
   body?: Record<string, unknown>;
   /** Defaults to 10,000. */
   timeoutMs?: number;
-}
-
-/**
- * The forge-specific behavior of a REST API.
- *
- * @public
- */
-export interface ForgeDialect {
-  /** Display name, such as `GitHub`. */
-  name: string;
-  /** The supported credentials, for error messages, such as `a token`. */
-  credentials: string;
-  headers: Record<string, string>;
-  /** The authentication scheme. Defaults to `Bearer`. */
-  scheme?: 'Basic' | 'Bearer';
-  /** Whether the response indicates a rate limit. */
-  isBusy(response: OutboundResponse): boolean;
-  /** Extracts the error message from a parsed response body. */
-  textOf(body: unknown): string;
-  /** Creates the error for an unexpected response. */
-  refusalOf(
-    response: OutboundResponse,
-    repository: string,
-    errorText: string,
-  ): Error;
 }
 
 /**

@@ -1,7 +1,7 @@
 import { backoffDelay } from '@promotions/backstage-plugin-promotions-common/internal';
 import { Cache } from './Cache';
-import type { ForgeDialect } from './ForgeApi';
 import type { OutboundResponse } from './outbound';
+import { ForgeDialect } from './ForgeDialect';
 
 /** Limits of the backoff. A forge can request a longer wait. */
 const MAX_INITIAL_MS = 60_000;

@@ -34,3 +34,4 @@ export { safePath } from './safePath';
 export * from './sources';
 export * from './steps';
 export * from './workingDirectory';
+export * from './ForgeDialect';

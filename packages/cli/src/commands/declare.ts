@@ -1,6 +1,6 @@
 import type { CanaryAction } from '@promotions/backstage-plugin-promotions-common/internal';
 import { Command } from 'commander';
-import type { Lazy } from '../program';
+import { Io } from '../io';
 
 const VERSION = 'version, alias or id';
 
@@ -170,4 +170,17 @@ function withReleaseOptions(command: Command): Command {
   return command
     .option('--timeout <duration>', 'maximum time to wait', '1h')
     .option('--reason <text>', 'reason for the timeline');
+}
+
+/**
+ * Creates an action that loads its module on first use. `args` has one item for
+ * each positional argument, including each value of a variadic one.
+ */
+export type Lazy = <A extends string[], O>(
+  load: () => Promise<CommandModule<A, O>>,
+) => (this: Command) => Promise<void>;
+
+/** The exports of a command's module. `run` returns the exit code. */
+export interface CommandModule<A, O> {
+  run(args: A, options: O, io: Io): Promise<number>;
 }

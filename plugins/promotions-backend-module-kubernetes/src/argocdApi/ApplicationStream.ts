@@ -8,7 +8,7 @@ import { keyOf, ObjectName } from '../watch/ObjectIndex';
 import { ApiConnection } from './ApiConnection';
 import { ApplicationCache } from './ApplicationCache';
 import { ApplicationEvent, ArgoCdClient } from './ArgoCdClient';
-import { CatchUp } from './CatchUp';
+import { StreamOverlap } from './StreamOverlap';
 import { ChangeFeed } from './ChangeFeed';
 import { streamStalled, toConnectionError } from './errors';
 
@@ -41,7 +41,7 @@ export class ApplicationStream {
   #onLoaded?: () => void;
   #isLive = false;
   #error?: Error;
-  #catchUp = new CatchUp();
+  #overlap = new StreamOverlap();
   /** The age at which the last stream was cut, until one lasts. */
   #lifetimeMs?: number;
 
@@ -129,7 +129,7 @@ export class ApplicationStream {
     const client = new ArgoCdClient(this.api, signal);
     try {
       for (;;) {
-        this.#catchUp = new CatchUp();
+        this.#overlap = new StreamOverlap();
         const listed = await client.listNames();
         hasResponded = true;
         const stream = await this.#load(listed, feed);
@@ -149,7 +149,7 @@ export class ApplicationStream {
 
   /** Replaces the cache's content with the listed Applications. */
   async #load(listed: ObjectName[], feed: ChangeFeed) {
-    const catchUp = this.#catchUp;
+    const catchUp = this.#overlap;
     this.cache.keepOnly(new Set([...listed.map(keyOf), ...catchUp.arrived]));
     const loaded = catchUp.waitFor(listed);
     const stream = feed.openFullStream();
@@ -168,7 +168,7 @@ export class ApplicationStream {
 
   /** Reads what a cut stream has omitted. A new stream would begin with the same Applications again. */
   async #readPending(signal: AbortSignal) {
-    const pending = this.#catchUp.pending.values();
+    const pending = this.#overlap.pending.values();
     const work = async () => {
       for (const object of pending) {
         const application = await this.#readWithRetries(object, signal);
@@ -206,7 +206,7 @@ export class ApplicationStream {
   }
 
   #apply(event: ApplicationEvent) {
-    if (!this.#catchUp.accept(event)) {
+    if (!this.#overlap.accept(event)) {
       return;
     }
     if (event.type === 'DELETED') {

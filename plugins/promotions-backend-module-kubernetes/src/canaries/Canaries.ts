@@ -18,7 +18,8 @@ import { authorize } from '../cluster/Clusters';
 import { keyOf } from '../watch/ObjectIndex';
 import { assertOwnedByStage, ObjectLocation } from '../watch/objects';
 import { CanaryReader } from './CanaryReader';
-import { listRollouts, withCanaries } from './state';
+import { listRollouts } from './state';
+import { withCanaries } from './withCanaries';
 
 /** After this time, a probe reports only what the Application shows. */
 const MAX_READ_MS = 5_000;

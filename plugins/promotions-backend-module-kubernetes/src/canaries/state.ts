@@ -1,8 +1,5 @@
 import {
   Canary,
-  describeCanary,
-  hasCanaryDetails,
-  ROLLOUT_ANALYZING,
   ROLLOUT_PAUSED,
 } from '@promotions/backstage-plugin-promotions-common/internal';
 import {
@@ -10,8 +7,6 @@ import {
   unhealthyResources,
 } from '@promotions/backstage-plugin-promotions-node/internal';
 import { Application } from '../argocd/application';
-import { markTraffic, SeenWorkload } from '../workloads/pods';
-import type { ApplicationState } from '../argocd/state';
 import type { RolloutRef } from './CanaryReader';
 
 /** The Rollouts of an Application that is not healthy. */
@@ -22,9 +17,6 @@ export interface Rollouts {
   /** Their states as inferred from the Application, for when they cannot be read. */
   inferred: Array<Pick<Canary, 'name' | 'state' | 'since' | 'message'>>;
 }
-
-/** The reasons that the state of the Rollouts explains better. */
-const UNFINISHED = [ROLLOUT_PAUSED, 'Suspended', 'Progressing', 'Syncing'];
 
 export function listRollouts({ status }: Application): RolloutRef[] {
   const { resources = [] } = status ?? {};
@@ -67,43 +59,4 @@ export function findRollouts(
     .filter(({ kind }) => kind === 'Rollout')
     .map(({ name }) => ({ ...shared, name }));
   return { refs, since, inferred: named.length > 0 ? inferred : [shared] };
-}
-
-/** Adds the Rollouts to the state of their Application. Its status stays Argo CD's. */
-export function withCanaries(
-  state: ApplicationState,
-  canaries: Canary[],
-): ApplicationState {
-  if (canaries.length === 0) {
-    // The suspended resource is another one, such as a CronJob.
-    return state.reason === ROLLOUT_PAUSED
-      ? { ...state, reason: 'Suspended' }
-      : state;
-  }
-  const isAnalyzing =
-    UNFINISHED.includes(state.reason) &&
-    canaries.some(it => it.state === 'analyzing') &&
-    canaries.every(it => it.state !== 'progressing');
-  const { health, ...diagnosis } = state.diagnosis ?? {};
-  const details = canaries.filter(hasCanaryDetails).map(describeCanary);
-  return {
-    ...state,
-    // Argo CD calls a running analysis Progressing, although all pods are ready.
-    ...(isAnalyzing && { reason: ROLLOUT_ANALYZING }),
-    provisional: false,
-    workloads: state.workloads?.map(it => withTraffic(it, canaries)),
-    description: [state.description, ...details].join(' '),
-    diagnosis: { ...diagnosis, ...(!isAnalyzing && { health }), canaries },
-  };
-}
-
-function withTraffic(workload: SeenWorkload, canaries: Canary[]): SeenWorkload {
-  const { kind, name, pods } = workload;
-  const canary = canaries.find(it => kind === 'Rollout' && it.name === name);
-  return canary && pods
-    ? {
-        ...workload,
-        pods: markTraffic(pods, canary),
-      }
-    : workload;
 }

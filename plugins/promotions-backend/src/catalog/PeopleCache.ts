@@ -9,7 +9,8 @@ import {
   Cache,
 } from '@promotions/backstage-plugin-promotions-node/internal';
 import { withTimeoutMessage } from '../lib/timeout';
-import type { CatalogPeopleOptions } from './people';
+import { AuthService, LoggerService } from '@backstage/backend-plugin-api';
+import { CatalogReader } from './entities';
 
 /** A user, group or component that exists in the catalog. */
 export interface CachedPerson {
@@ -161,4 +162,20 @@ function toPerson(entity: Entity | undefined): CachedPerson | undefined {
       ),
     ],
   };
+}
+
+export interface CatalogPeopleOptions {
+  catalog: CatalogReader;
+  auth: AuthService;
+  logger: LoggerService;
+  now: () => Date;
+  /** How long a catalog response is cached. */
+  maxAgeMs: number;
+  /**
+   * How much longer an expired response is served while the catalog is
+   * unavailable.
+   */
+  maxStaleMs?: number;
+  /** Timeout of a catalog request. */
+  timeoutMs?: number;
 }

@@ -1,28 +1,10 @@
-import { AuthService, LoggerService } from '@backstage/backend-plugin-api';
 import { Entity } from '@backstage/catalog-model';
 import { ServiceUnavailableError } from '@backstage/errors';
 import { ApprovalGate } from '@promotions/backstage-plugin-promotions-common';
 import { PeopleDirectory } from '@promotions/backstage-plugin-promotions-common/internal';
-import { CatalogReader } from './entities';
 import { People } from '../engine/administration/rules';
 import { ownersOf } from '../permissions/resources';
-import { PeopleCache } from './PeopleCache';
-
-export interface CatalogPeopleOptions {
-  catalog: CatalogReader;
-  auth: AuthService;
-  logger: LoggerService;
-  now: () => Date;
-  /** How long a catalog response is cached. */
-  maxAgeMs: number;
-  /**
-   * How much longer an expired response is served while the catalog is
-   * unavailable.
-   */
-  maxStaleMs?: number;
-  /** Timeout of a catalog request. */
-  timeoutMs?: number;
-}
+import { CatalogPeopleOptions, PeopleCache } from './PeopleCache';
 
 /** Maximum nesting depth of groups. */
 const MAX_DEPTH = 20;

@@ -1,99 +1,32 @@
 import { ConflictError, NotFoundError } from '@backstage/errors';
-import { Promotion } from '@promotions/backstage-plugin-promotions-common';
 import {
   isUnfinished,
-  PipelineSnapshot,
   Wait,
   MissingFreightError,
 } from '@promotions/backstage-plugin-promotions-common/internal';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { Pass } from '../planner/pass/planPass';
 import { Waking } from '../planner/pass/wake';
 import {
   PipelineChanges,
   RevisionConflictError,
-  Store,
   StoredSnapshot,
 } from '../database/Store';
 import { listStagesToProbe } from '../database/conditions/watchRevision';
-import { Telemetry } from '../lib/telemetry/Telemetry';
 import {
   administrationGates,
   EngineSnapshot,
-  RulesAccess,
   withRules,
   ReadOptions,
 } from './administration/rules';
-import { InputRefresher, MAX_REFRESH_MS } from './InputRefresher';
+import { MAX_REFRESH_MS } from './InputRefresher';
 import { Decide, planChange } from './planChange';
-import { listActiveStages, SetupChecks, withSetupChecked } from './setup';
+import { listActiveStages, withSetupChecked } from './setup';
 import { startedPromotions } from './startedWork';
-import type { Registry } from './registry';
 import { withTraces } from './traces';
 import { LeaseRef } from './work/leaseRef';
 import { wokenSteps } from './wokenSteps';
 import { isEnding } from '../database/tables/promotions';
-import { ForgeReports } from '../database/types/changes';
-
-export type { EngineSnapshot } from './administration/rules';
-
-/**
- * Follow-up work planned by a write. Work that is due now was already queued by
- * the write itself.
- */
-export interface FollowUpWork extends Pick<Pass, 'wakeAt'> {
-  /** The checks to run now. */
-  checks: Pass['asks'];
-  /** The commits to look up in repositories. */
-  lookups: Pass['questions'];
-  /** The failing stages whose changes must be read. */
-  stagesToRead: string[];
-  /** The pipeline after the write. */
-  snapshot: PipelineSnapshot;
-  /** Stages whose conditions may now refer to a different version. */
-  stagesToProbe: string[];
-  /** The promotions that the write started. */
-  started: Promotion[];
-  /** Set if promotions may start once the pipeline's inputs are reread. */
-  refreshing?: Promise<unknown>;
-}
-
-/** Dependencies for reading and writing a pipeline. */
-export interface PipelineAccess extends RulesAccess {
-  store: Store;
-  registry: RulesAccess['registry'] & Pick<Registry, 'steps'>;
-  /** Absent if deployments are not reported to any Git host. */
-  forges?: {
-    reportsOf(
-      after: PipelineSnapshot,
-      changes: PipelineChanges,
-    ): ForgeReports | undefined;
-    wake(): void;
-  };
-  now: () => Date;
-  telemetry?: Pick<Telemetry, 'count' | 'timed' | 'traceOf'>;
-  /** Maximum number of conditions reported per stage. Defaults to 200. */
-  conditionsPerStage?: number;
-  /** Called after every write. */
-  written(pipelineId: string, planned: FollowUpWork): void;
-  /** Returns the cached results of the pipeline's commit lookups. */
-  readings?(pipelineId: string): PipelineSnapshot['readings'];
-  /** Says whether one commit descends from another. */
-  comparer?: {
-    compare(request: {
-      snapshot: EngineSnapshot;
-      repository: string;
-      from: string;
-      to: string;
-      limit: number;
-    }): Promise<
-      | { direction: string }
-      | { message: string; unfinished?: true; transient?: true }
-    >;
-  };
-  refresher?: InputRefresher;
-  setup?: SetupChecks;
-}
+import { PipelineAccess } from './PipelineAccess';
 
 /** Maximum number of attempts of a write that hits revision conflicts. */
 const MAX_ATTEMPTS = 25;

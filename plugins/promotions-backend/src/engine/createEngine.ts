@@ -4,7 +4,7 @@ import { resultWithin } from '@promotions/backstage-plugin-promotions-node/inter
 import { isRetryable } from '@promotions/backstage-plugin-promotions-common/internal';
 import * as administration from './administration/administration';
 import { readBoard } from './queries/board';
-import { changePipeline, PipelineAccess } from './changePipeline';
+import { changePipeline } from './changePipeline';
 import * as commands from './commands';
 import { decisions } from './queries/decisions';
 import * as environments from './administration/environments';
@@ -12,6 +12,7 @@ import { getPromotion } from './queries/getPromotion';
 import { getRun, getTask } from './queries/getRun';
 import { inboxOf } from './queries/inbox';
 import { readMergeBlockers } from './queries/mergeBlockers';
+import { PipelineAccess } from './PipelineAccess';
 
 /** Callbacks from the engine to the rest of the backend. */
 export interface EngineHooks {

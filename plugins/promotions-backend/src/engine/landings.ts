@@ -3,7 +3,8 @@ import {
   findRolloutProblem,
 } from '@promotions/backstage-plugin-promotions-common/internal';
 import { withLanding } from '../planner/pass/landings';
-import type { EngineSnapshot, PipelineAccess } from './changePipeline';
+import { PipelineAccess } from './PipelineAccess';
+import { EngineSnapshot } from './administration/rules';
 
 /** Updates how far the running promotions have landed, from their stored steps. */
 export async function withLandings(

@@ -8,12 +8,12 @@ import { planArchived } from '../planner/pass/archived';
 import { changesBetween } from '../database/snapshots/difference';
 import { PipelineChanges } from '../database/Store';
 import { EngineSnapshot } from './administration/rules';
-import type { PipelineAccess } from './changePipeline';
 import { readReleasesFor } from './earlierReleases';
 import { withLandings } from './landings';
 import { listRequestOutcomes } from './requestOutcomes';
 import { withRetriesRechecked, withRetryRefused } from './retryPlans';
 import { startedWork } from './startedWork';
+import { PipelineAccess } from './PipelineAccess';
 
 /** The outcome of a `decide` function. */
 export interface PipelineEdit<T> {

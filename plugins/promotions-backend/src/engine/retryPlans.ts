@@ -10,10 +10,10 @@ import {
   RetryPlan,
 } from '../planner/pass/retry/planRetry';
 import { withPromotionUpdates } from '../planner/pass/state/work';
-import type { PipelineAccess } from './changePipeline';
 import { endedEntry } from './commands/promotions/endedEntry';
 import { readFacts, withPinnedInputs } from './work/facts';
 import { ofPromotion } from './work/work';
+import { PipelineAccess } from './PipelineAccess';
 
 type Access = Pick<PipelineAccess, 'store' | 'registry'>;
 

@@ -33,12 +33,12 @@ import {
   PromotionsPermission,
 } from './CallerSources';
 import { alwaysAllows } from './criteria';
-import { PipelineResource } from './resources';
 import {
   Environments,
   describeMembership,
 } from '../outbound/environments/Environments';
 import { StageView } from './StageView';
+import { PipelineResource } from './filters';
 
 /** The permission behind each flag in the `permissions` of a board's stage. */
 const STAGE_FLAGS: Record<

@@ -10,7 +10,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import { Environments } from '../outbound/environments/Environments';
 import { CallerRelations } from './CallerRelations';
-import { PipelineResource, StageResource } from './resources';
+import { PipelineResource, StageResource } from './filters';
 
 /** A permission on a pipeline or a stage. */
 export type PromotionsPermission = PipelinePermission | StagePermission;

@@ -3,8 +3,9 @@ import {
   PermissionCondition,
 } from '@backstage/plugin-permission-common';
 import { CallerSources } from './CallerSources';
-import { PipelineResource, promotionsStageResourceRef } from './resources';
+import { promotionsStageResourceRef } from './resources';
 import { promotionsStageRules } from './rules';
+import { PipelineResource } from './filters';
 
 const { hasStage, isEntityOwner } = promotionsStageRules;
 

@@ -1,5 +1,4 @@
 import { matchesGlob } from '@promotions/backstage-plugin-promotions-common';
-import { PipelineResource, StageResource } from './resources';
 
 /**
  * Matches pipelines whose entity has one of the owners.
@@ -61,4 +60,30 @@ export function matchesStage(
     Object.hasOwn(stage.labels, label) &&
     (values === undefined || values.includes(stage.labels[label]))
   );
+}
+
+/**
+ * A pipeline, as evaluated by permission rules.
+ *
+ * @public
+ */
+export interface PipelineResource {
+  id: string;
+  /** Ref of the entity that declares the pipeline. */
+  entityRef: string;
+  /** Entity refs of the owners of that entity, in lower case. */
+  owners: string[];
+}
+
+/**
+ * A stage, as evaluated by permission rules.
+ *
+ * @public
+ */
+export interface StageResource {
+  pipeline: PipelineResource;
+  name: string;
+  labels: Record<string, string>;
+  /** The stage's environment and its owners. */
+  environment?: { name: string; formerNames?: string[]; owners: string[] };
 }

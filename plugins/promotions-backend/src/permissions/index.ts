@@ -3,5 +3,5 @@ export {
   promotionsPipelineResourceRef,
   promotionsStageResourceRef,
 } from './resources';
-export type { PipelineResource, StageResource } from './resources';
+export { type PipelineResource, type StageResource } from './filters';
 export * from './rules';

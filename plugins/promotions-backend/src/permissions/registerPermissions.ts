@@ -15,12 +15,11 @@ import {
 import { Store } from '../database/Store';
 import {
   ownersOf,
-  PipelineResource,
   promotionsPipelineResourceRef,
   promotionsStageResourceRef,
-  StageResource,
 } from './resources';
 import { promotionsPipelineRules, promotionsStageRules } from './rules';
+import { PipelineResource, StageResource } from './filters';
 
 /**
  * Registers the plugin's permissions, resource types and rules, so that

@@ -4,33 +4,12 @@ import {
   RESOURCE_TYPE_PROMOTIONS_PIPELINE,
   RESOURCE_TYPE_PROMOTIONS_STAGE,
 } from '@promotions/backstage-plugin-promotions-common';
-import { PipelineFilter, StageFilter } from './filters';
-
-/**
- * A pipeline, as evaluated by permission rules.
- *
- * @public
- */
-export interface PipelineResource {
-  id: string;
-  /** Ref of the entity that declares the pipeline. */
-  entityRef: string;
-  /** Entity refs of the owners of that entity, in lower case. */
-  owners: string[];
-}
-
-/**
- * A stage, as evaluated by permission rules.
- *
- * @public
- */
-export interface StageResource {
-  pipeline: PipelineResource;
-  name: string;
-  labels: Record<string, string>;
-  /** The stage's environment and its owners. */
-  environment?: { name: string; formerNames?: string[]; owners: string[] };
-}
+import {
+  PipelineResource,
+  StageResource,
+  PipelineFilter,
+  StageFilter,
+} from './filters';
 
 /** @public */
 export const promotionsPipelineResourceRef = createPermissionResourceRef<

@@ -1,5 +1,5 @@
-import { StageResource } from './resources';
 import { promotionsPipelineRules, promotionsStageRules } from './rules';
+import { StageResource } from './filters';
 
 const stage: StageResource = {
   pipeline: {

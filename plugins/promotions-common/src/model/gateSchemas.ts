@@ -12,7 +12,7 @@ import {
   VerifiedInGate,
   WaitGate,
   WindowGate,
-} from '.';
+} from './gates';
 import { schemaOf } from './schemaOf';
 
 const commonFields = {

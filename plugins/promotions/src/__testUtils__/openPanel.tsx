@@ -1,9 +1,9 @@
 import { screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { Stages } from './Stages';
-import { StagePanelView } from '../pipeline/StagePanel';
 import { FakePromotionsApi } from './FakePromotionsApi';
 import { renderOnEntity } from './render';
+import { StagePanelView } from '../pipeline/StagePanel/views';
 
 /** Opens the panel of a stage at the given tab or section. Defaults to *Requirements*. */
 export async function openPanel(

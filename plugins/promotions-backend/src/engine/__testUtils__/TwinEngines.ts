@@ -6,8 +6,8 @@ import {
 } from '@promotions/testkit/engine';
 import { DEFAULT_LOG_LIMITS } from '../../database/steps/stepLogs';
 import { Store } from '../../database/Store';
-import { PipelineAccess } from '../changePipeline';
 import { createEngine, Engine } from '../createEngine';
+import { PipelineAccess } from '../PipelineAccess';
 
 const ULID = /\b[0-9A-HJKMNP-TV-Z]{26}\b/g;
 const ALL = 5_000;

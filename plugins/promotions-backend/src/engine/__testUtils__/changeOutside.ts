@@ -1,5 +1,6 @@
 import { withDesiredState } from '../../planner/pass/state/desiredStates';
-import { changePipeline, PipelineAccess } from '../changePipeline';
+import { changePipeline } from '../changePipeline';
+import { PipelineAccess } from '../PipelineAccess';
 
 /** Stores the observation of a commit that replaced a stage's version in git. */
 export function changeOutside(

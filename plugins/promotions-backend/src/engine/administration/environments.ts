@@ -14,7 +14,6 @@ import { Precondition } from '../../database/administration/conflicts';
 import { environmentsNamedBy } from '../../outbound/environments/currentNames';
 import { Environments } from '../../outbound/environments/Environments';
 import { shadowWarnings } from '../../outbound/environments/shadowWarnings';
-import { PipelineAccess } from '../changePipeline';
 import { Actor } from '../callers';
 import {
   assertNameIsFree,
@@ -25,6 +24,7 @@ import {
   AuditFields,
   orThrow,
 } from './declarations';
+import { PipelineAccess } from '../PipelineAccess';
 
 /*
  * Environments managed through the API, in addition to those in the

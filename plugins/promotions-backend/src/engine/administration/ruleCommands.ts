@@ -12,7 +12,6 @@ import { environmentsNamedBy } from '../../outbound/environments/currentNames';
 import { Environments } from '../../outbound/environments/Environments';
 import { describeUnknownEnvironments } from '../../outbound/environments/unknownNames';
 import { Actor } from '../callers';
-import { PipelineAccess } from '../changePipeline';
 import {
   assertNameIsFree,
   assertNotConfigured,
@@ -20,6 +19,7 @@ import {
   orNotFound,
 } from './declarations';
 import { ruleEntries } from './ruleEntries';
+import { PipelineAccess } from '../PipelineAccess';
 
 type PageQuery = { limit: number; cursor?: string };
 

@@ -11,14 +11,12 @@ import {
   StepApproval,
   stepApprovals,
 } from '@promotions/backstage-plugin-promotions-common/internal';
-import {
-  EngineSnapshot,
-  PipelineAccess,
-  queryPipeline,
-} from '../changePipeline';
+import { queryPipeline } from '../changePipeline';
 import { otherMembers } from '../lookup';
 import { NO_ENVIRONMENTS } from '../../outbound/environments/Environments';
 import { listSubstituteApprovers } from './invitees';
+import { PipelineAccess } from '../PipelineAccess';
+import { EngineSnapshot } from '../administration/rules';
 
 /** The approvals that freight is waiting for. */
 export interface PendingApproval {

@@ -14,13 +14,11 @@ import {
   withConditions,
 } from '../../planner/pass/state/conditions';
 import { appendTimeline } from '../../planner/pass/state/appended';
-import {
-  changePipeline,
-  EngineSnapshot,
-  PipelineAccess,
-} from '../changePipeline';
+import { changePipeline } from '../changePipeline';
 import { Actor } from '../callers';
 import { assertActive, findFreight } from '../lookup';
+import { PipelineAccess } from '../PipelineAccess';
+import { EngineSnapshot } from '../administration/rules';
 
 /**
  * Default limit per stage. Every decision about the pipeline reads all

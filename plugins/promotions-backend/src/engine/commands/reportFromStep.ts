@@ -9,16 +9,14 @@ import {
   withConditions,
 } from '../../planner/pass/state/conditions';
 import { appendTimeline } from '../../planner/pass/state/appended';
-import {
-  changePipeline,
-  EngineSnapshot,
-  PipelineAccess,
-} from '../changePipeline';
+import { changePipeline } from '../changePipeline';
 import { LeaseRef } from '../work/leaseRef';
 import { MAX_CONDITIONS } from './reportCondition';
+import { PipelineAccess } from '../PipelineAccess';
+import { EngineSnapshot } from '../administration/rules';
 
 /** The leased work whose step reports conditions. */
-interface ReportingWork extends LeaseRef {
+export interface ReportingWork extends LeaseRef {
   pipelineId: string;
   stage: string;
   /** Freight IDs. */

@@ -13,13 +13,11 @@ import { isDeepStrictEqual } from 'node:util';
 import { changeFreight } from '../../planner/pass/state/freight';
 import { appendTimeline } from '../../planner/pass/state/appended';
 import { WorkRef } from '../../database/Store';
-import {
-  changePipeline,
-  EngineSnapshot,
-  PipelineAccess,
-} from '../changePipeline';
+import { changePipeline } from '../changePipeline';
 import { freightNamed, withoutStatus } from '../lookup';
 import { LeaseRef } from '../work/leaseRef';
+import { PipelineAccess } from '../PipelineAccess';
+import { EngineSnapshot } from '../administration/rules';
 
 /** Identifies the step that causes a change, for the timeline. */
 export interface ActingStep {

@@ -15,18 +15,15 @@ import { mapInSlices, runInSlices } from '../../lib/timeSlices';
 import { Store } from '../../database/Store';
 import { readAsks } from './boardAsks';
 import { buildStage } from './boardStage';
-import {
-  EngineSnapshot,
-  PipelineAccess,
-  queryPipeline,
-} from '../changePipeline';
+import { queryPipeline } from '../changePipeline';
 import { withSetupShown } from '../setup';
-import { Contacts } from '../administration/rules';
+import { EngineSnapshot, Contacts } from '../administration/rules';
 import { BoardPermissions, Viewer } from '../callers';
 import { withApprovals } from './freightApprovals';
 import { DiscoveryNotes, readDiscoveryNotes } from './discoveryNotes';
 import { hideWriters } from './hideWriters';
 import { namedFreight } from './namedFreight';
+import { PipelineAccess } from '../PipelineAccess';
 
 /** @throws NotFoundError */
 export async function readBoard(

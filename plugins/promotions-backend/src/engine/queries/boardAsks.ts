@@ -5,7 +5,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/internal';
 import { Store } from '../../database/Store';
 import { withRunningPlan } from '../approvals/reviewedPlans';
-import { EngineSnapshot } from '../changePipeline';
+import { EngineSnapshot } from '../administration/rules';
 
 /**
  * Returns the approvals that running steps request. The board has no step

@@ -10,11 +10,12 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/internal';
 import { findMistakes } from '../../planner/versions/findMistakes';
 import { Actor } from '../callers';
-import { PipelineAccess, readSnapshot } from '../changePipeline';
+import { readSnapshot } from '../changePipeline';
 import {
   findOrBuildFreight,
   FreightDraft,
 } from '../commands/freight/createFreight';
+import { PipelineAccess } from '../PipelineAccess';
 
 interface FreightCheck {
   warnings: string[];

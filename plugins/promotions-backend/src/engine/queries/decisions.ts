@@ -8,16 +8,13 @@ import {
   decideForApprovers,
 } from '@promotions/backstage-plugin-promotions-common/internal';
 import { mapInSlices, runInSlices } from '../../lib/timeSlices';
-import {
-  PipelineAccess,
-  readSnapshot,
-  EngineSnapshot,
-  querySnapshot,
-} from '../changePipeline';
+import { readSnapshot, querySnapshot } from '../changePipeline';
 import { withSetupShown } from '../setup';
 import { Actor } from '../callers';
 import { findFreight } from '../lookup';
 import { withPlanDigest } from '../approvals/reviewedPlans';
+import { PipelineAccess } from '../PipelineAccess';
+import { EngineSnapshot } from '../administration/rules';
 
 export interface DecisionsQuery extends PageQuery {
   stage?: string;

@@ -8,7 +8,7 @@ import {
   originNotesOf,
 } from '../../database/pipelines/originNotes';
 import { Store } from '../../database/Store';
-import { EngineSnapshot } from '../changePipeline';
+import { EngineSnapshot } from '../administration/rules';
 
 export type DiscoveryNotes = Pick<Board, 'originNotes' | 'excludedVersions'>;
 

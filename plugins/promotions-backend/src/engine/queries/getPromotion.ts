@@ -19,16 +19,13 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/internal';
 import { assessRequest } from '../../planner/pass/requests';
 import { plannedWork } from '../../planner/pass/promotions';
-import {
-  PipelineAccess,
-  readSnapshotIfDeclared,
-  EngineSnapshot,
-  queryPipeline,
-} from '../changePipeline';
+import { readSnapshotIfDeclared, queryPipeline } from '../changePipeline';
 import { withoutStatus } from '../lookup';
 import { replacedBy } from './replacedBy';
 import { pipelineName } from './getRun';
 import { planOfMembers, withRunningPlan } from '../approvals/reviewedPlans';
+import { PipelineAccess } from '../PipelineAccess';
+import { EngineSnapshot } from '../administration/rules';
 
 /**
  * Returns a promotion with its steps, stage run and outcome.

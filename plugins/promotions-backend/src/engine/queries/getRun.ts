@@ -13,11 +13,9 @@ import {
   TASK_PHASES,
   withoutSealedOutput,
 } from '@promotions/backstage-plugin-promotions-common/internal';
-import {
-  EngineSnapshot,
-  PipelineAccess,
-  readSnapshotIfDeclared,
-} from '../changePipeline';
+import { readSnapshotIfDeclared } from '../changePipeline';
+import { PipelineAccess } from '../PipelineAccess';
+import { EngineSnapshot } from '../administration/rules';
 
 /**
  * Returns a run with the tasks of all its rounds. `permissions` lists the

@@ -16,16 +16,14 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/internal';
 import { withRequestStates } from '../../planner/pass/requests';
 import { refusalOf, stepRefusalOf } from '../approvals/approvalRefusals';
-import {
-  EngineSnapshot,
-  PipelineAccess,
-  queryPipeline,
-} from '../changePipeline';
+import { queryPipeline } from '../changePipeline';
 import { Actor } from '../callers';
 import { approvalDecision } from './approvalDecision';
 import { pipelineName } from './getRun';
 import { findFreight, findStage, otherMembers, withoutStatus } from '../lookup';
 import { withRunningPlan } from '../approvals/reviewedPlans';
+import { PipelineAccess } from '../PipelineAccess';
+import { EngineSnapshot } from '../administration/rules';
 
 /**
  * Returns the pipeline's open approvals that the actor can give: for pending

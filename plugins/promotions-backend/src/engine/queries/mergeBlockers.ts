@@ -3,7 +3,8 @@ import {
   MergeBlocker,
   mergeBlockers,
 } from '@promotions/backstage-plugin-promotions-common/internal';
-import { PipelineAccess, queryPipeline } from '../changePipeline';
+import { queryPipeline } from '../changePipeline';
+import { PipelineAccess } from '../PipelineAccess';
 
 /** Evaluates the rules now, because the pass that records them may be late. */
 export async function readMergeBlockers(

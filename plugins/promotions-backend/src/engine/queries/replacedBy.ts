@@ -6,7 +6,8 @@ import {
   PromotionPlan,
   replacedIn,
 } from '@promotions/backstage-plugin-promotions-common/internal';
-import { PipelineAccess, queryPipeline } from '../changePipeline';
+import { queryPipeline } from '../changePipeline';
+import { PipelineAccess } from '../PipelineAccess';
 
 /** Returns what a promotion replaces, which is final only once it has started. */
 export async function replacedBy(

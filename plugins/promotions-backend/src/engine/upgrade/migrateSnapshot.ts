@@ -1,11 +1,8 @@
 import { changesBetween } from '../../database/snapshots/difference';
 import { RevisionConflictError } from '../../database/Store';
-import {
-  EngineSnapshot,
-  pauseAfterConflict,
-  PipelineAccess,
-  readSnapshotIfDeclared,
-} from '../changePipeline';
+import { pauseAfterConflict, readSnapshotIfDeclared } from '../changePipeline';
+import { PipelineAccess } from '../PipelineAccess';
+import { EngineSnapshot } from '../administration/rules';
 
 const MAX_ATTEMPTS = 5;
 

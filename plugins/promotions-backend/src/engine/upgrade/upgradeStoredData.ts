@@ -8,8 +8,8 @@ import { addMissingTerms } from '../../database/freight/terms';
 import { listFreightWithoutPlans } from '../../database/gates/planParts';
 import { addMissingFingerprints } from '../../database/identity/FingerprintStore';
 import { listPipelinesWithUnboundTasks } from '../../database/stageRuns/taskAuthorizations';
-import { PipelineAccess } from '../changePipeline';
 import { migrateSnapshot } from './migrateSnapshot';
+import { PipelineAccess } from '../PipelineAccess';
 
 /** The row of `data_upgrades`. Rename it to run the step again in a new release. */
 const UPGRADE = { name: 'derived-data' };

@@ -17,7 +17,7 @@ import {
   RECENT_PROMOTIONS,
   WritingStep,
 } from '../../database/promotions/versionFields';
-import { EngineSnapshot, queryPipeline } from '../../engine/changePipeline';
+import { queryPipeline } from '../../engine/changePipeline';
 import { messageOf } from '../../lib/messageOf';
 import { recordBaselines } from './baseline/recordBaselines';
 import { findLostClaim } from './claims';
@@ -40,6 +40,7 @@ import {
 } from './storeObservations';
 import { writesTo } from './writes';
 import { withReplaced } from './recordWrite';
+import { EngineSnapshot } from '../../engine/administration/rules';
 
 /** Number of times that an observation is repeated after a concurrent write. */
 const MAX_ATTEMPTS = 4;

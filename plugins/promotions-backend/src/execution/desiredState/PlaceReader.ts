@@ -1,5 +1,4 @@
 import {
-  Stage,
   HeldVersions,
   VersionField,
 } from '@promotions/backstage-plugin-promotions-common';
@@ -7,29 +6,13 @@ import {
   fieldChanges,
   fieldId,
   FieldReading,
-  PipelineSnapshot,
-  WritePlace,
 } from '@promotions/backstage-plugin-promotions-common/internal';
 import { HistoryReader } from '@promotions/backstage-plugin-promotions-node/internal';
-import { completeWrites } from './completeWrites';
+import { KnownPlace, completeWrites } from './completeWrites';
 import { distinctFields, hasValue, pathsOf, withValues } from './fieldValues';
 import { declaredId } from './namedFields';
 import { WrittenValues } from './recordWrite';
 import { coversStage, Write } from './writes';
-
-/** A branch that a stage writes, and what is known about it without reading it. */
-export interface KnownPlace {
-  snapshot: PipelineSnapshot;
-  stage: Stage;
-  place: WritePlace;
-  declared: VersionField[];
-  /** Newest first. */
-  writes: Write[];
-  /** The promotion whose write was last seen on the branch. */
-  seenPromotion?: string;
-  /** Also finds versions that the snapshot omits. */
-  versionsHeld(reading: FieldReading): Promise<HeldVersions>;
-}
 
 export type RecordedWrite = Write & { values: WrittenValues };
 

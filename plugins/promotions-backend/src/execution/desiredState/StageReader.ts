@@ -19,18 +19,15 @@ import {
 import { isDeepStrictEqual } from 'node:util';
 import { findDesiredState } from '../../planner/pass/state/desiredStates';
 import { WritingStep } from '../../database/promotions/versionFields';
-import {
-  EngineSnapshot,
-  PipelineAccess,
-  queryPipeline,
-  querySnapshot,
-} from '../../engine/changePipeline';
+import { queryPipeline, querySnapshot } from '../../engine/changePipeline';
 import { withTimeout } from '../../lib/timeout';
 import { Outbounds, stagesOf } from '../../outbound';
 import type { LookUpArtifacts } from './baseline/recordBaselines';
 import { Destination, hasVersionInGit } from './destinations';
 import { PlaceReader } from './PlaceReader';
 import { writesTo } from './writes';
+import { PipelineAccess } from '../../engine/PipelineAccess';
+import { EngineSnapshot } from '../../engine/administration/rules';
 
 export interface StageReaderOptions {
   access: PipelineAccess;

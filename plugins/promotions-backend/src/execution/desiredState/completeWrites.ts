@@ -1,8 +1,17 @@
 import { HistoryReader } from '@promotions/backstage-plugin-promotions-node/internal';
 import { distinctFields } from './fieldValues';
-import type { KnownPlace } from './PlaceReader';
-import { PushedRange, recordWrite, WrittenValues } from './recordWrite';
-import { withCurrentOrigins, Write } from './writes';
+import { WrittenValues, PushedRange, recordWrite } from './recordWrite';
+import { Write, withCurrentOrigins } from './writes';
+import {
+  Stage,
+  HeldVersions,
+  VersionField,
+} from '@promotions/backstage-plugin-promotions-common';
+import {
+  FieldReading,
+  PipelineSnapshot,
+  WritePlace,
+} from '@promotions/backstage-plugin-promotions-common/internal';
 
 /**
  * Completes the writes, so that each describes all origins of the stage. The
@@ -69,4 +78,18 @@ async function readWrite(
   const [entry] = await reader.log({ to: head, limit: 1 });
   const base = entry && !unchanged ? `${head}^` : head;
   return recordWrite({ ...change, reader, base, head }).catch(() => undefined);
+}
+
+/** A branch that a stage writes, and what is known about it without reading it. */
+export interface KnownPlace {
+  snapshot: PipelineSnapshot;
+  stage: Stage;
+  place: WritePlace;
+  declared: VersionField[];
+  /** Newest first. */
+  writes: Write[];
+  /** The promotion whose write was last seen on the branch. */
+  seenPromotion?: string;
+  /** Also finds versions that the snapshot omits. */
+  versionsHeld(reading: FieldReading): Promise<HeldVersions>;
 }

@@ -9,9 +9,10 @@ import {
   placeKey,
   withDesiredState,
 } from '../../planner/pass/state/desiredStates';
-import { changePipeline, PipelineAccess } from '../../engine/changePipeline';
+import { changePipeline } from '../../engine/changePipeline';
 import { Decide } from '../../engine/planChange';
 import { Observation } from './observePlace';
+import { PipelineAccess } from '../../engine/PipelineAccess';
 
 /** A stage, or one of its targets. */
 export type Scope = Pick<WritePlace, 'stage' | 'target'>;

@@ -6,9 +6,9 @@ import {
 import { createMockOutbound } from '@promotions/backstage-plugin-promotions-node/testUtils';
 import { pipeline, stage } from '@promotions/testkit/fixtures';
 import { z } from 'zod';
-import { EngineSnapshot } from '../../engine/changePipeline';
 import { withSetupChecked, withSetupShown } from '../../engine/setup';
 import { SetupChecker } from './SetupChecker';
+import { EngineSnapshot } from '../../engine/administration/rules';
 
 const PROBLEMS = { dev: [{ message: 'No cluster.', blocks: true }] };
 

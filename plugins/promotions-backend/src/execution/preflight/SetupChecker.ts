@@ -4,8 +4,8 @@ import {
   resultWithin,
   Cache,
 } from '@promotions/backstage-plugin-promotions-node/internal';
-import { EngineSnapshot } from '../../engine/changePipeline';
 import { findProblems, PreflightDependencies, Problems } from './findProblems';
+import { EngineSnapshot } from '../../engine/administration/rules';
 
 /** How long a result is reused. */
 const MAX_AGE_MS = { healthy: 60_000, withProblems: 15_000 };

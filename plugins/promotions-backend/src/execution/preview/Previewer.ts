@@ -22,12 +22,7 @@ import { classifyRequest } from '../../planner/pass/rollback/classifyRequest';
 import { endStep } from '../../planner/steps/transitions';
 import { newPromotion } from '../../planner/pass/promotions';
 import { Actor } from '../../engine/callers';
-import {
-  PipelineAccess,
-  readSnapshot,
-  EngineSnapshot,
-  querySnapshot,
-} from '../../engine/changePipeline';
+import { readSnapshot, querySnapshot } from '../../engine/changePipeline';
 import {
   assertActive,
   assertTakesPromotions,
@@ -50,6 +45,8 @@ import { messageOf } from '../../lib/messageOf';
 import { FileCheck, onlyFileSteps, toFileCheck } from './fileCheck';
 import { addDiffs } from './fileDiffs';
 import { previewHost, PreviewDependencies, PreviewState } from './previewHost';
+import { PipelineAccess } from '../../engine/PipelineAccess';
+import { EngineSnapshot } from '../../engine/administration/rules';
 
 const MAX_CONCURRENT_PREVIEWS = 4;
 

@@ -1,5 +1,5 @@
-import { PipelineAccess } from '../../engine/changePipeline';
 import { Outbounds } from '../../outbound';
+import { PipelineAccess } from '../../engine/PipelineAccess';
 
 /** Dependencies of the steps that read or change their pipeline. */
 export interface StepServices {

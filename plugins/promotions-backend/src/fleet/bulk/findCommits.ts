@@ -16,16 +16,13 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/internal';
 import { VersionSearch } from '../../planner/versions/search/VersionSearch';
 import { CommitStore, FoundCommit } from '../../database/versions/CommitStore';
-import {
-  readSnapshot,
-  EngineSnapshot,
-  querySnapshot,
-} from '../../engine/changePipeline';
+import { readSnapshot, querySnapshot } from '../../engine/changePipeline';
 import { ChangesAccess } from '../../integrations/comparison/freightChanges';
 import { commitsIn } from '../../integrations/comparison/indexCommits';
 import { Caller } from '../../permissions/Caller';
 import { pageOfVisible } from '../../permissions/visibility/paging';
 import { withVisibleStages } from './findVersions';
+import { EngineSnapshot } from '../../engine/administration/rules';
 
 /** Titles have no index, so only recent commits are scanned. */
 const TITLE_SEARCH_MS = 365 * 86_400_000;

@@ -15,10 +15,7 @@ import {
   mayNotEnter,
 } from '@promotions/backstage-plugin-promotions-common/internal';
 import { VersionSearch } from '../../planner/versions/search/VersionSearch';
-import {
-  PipelineAccess,
-  readSnapshotIfDeclared,
-} from '../../engine/changePipeline';
+import { readSnapshotIfDeclared } from '../../engine/changePipeline';
 import { inboxIn } from '../../engine/queries/inbox';
 import { Caller } from '../../permissions/Caller';
 import { assertMayReject } from '../../permissions/rejections';
@@ -35,6 +32,7 @@ import {
   proposeRollback,
 } from './proposals';
 import { proposeRemoval } from './proposeRemoval';
+import { PipelineAccess } from '../../engine/PipelineAccess';
 
 interface PlanContext extends Pick<BulkQuery, 'action' | 'environment'> {
   access: PipelineAccess;

@@ -6,7 +6,6 @@ import {
   dateIn,
   daysOfMonth,
 } from '@promotions/backstage-plugin-promotions-common/internal';
-import { PipelineAccess } from '../../engine/changePipeline';
 import { Caller } from '../../permissions/Caller';
 import { CalendarStore } from '../../database/calendar/CalendarStore';
 import { Fleet } from '../scope';
@@ -14,6 +13,7 @@ import { currentRules } from './currentRules';
 import { MonthReleases } from './MonthReleases';
 import { MonthRules } from './MonthRules';
 import { RuledPipelines } from './RuledPipelines';
+import { PipelineAccess } from '../../engine/PipelineAccess';
 
 /**
  * Release calendar: freezes, windows, and past and planned deployments that the

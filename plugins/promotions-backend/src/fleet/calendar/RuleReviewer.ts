@@ -19,13 +19,13 @@ import {
 } from '../../outbound/environments/currentNames';
 import { Environments } from '../../outbound/environments/Environments';
 import { describeUnknownEnvironments } from '../../outbound/environments/unknownNames';
-import { PipelineAccess } from '../../engine/changePipeline';
 import { currentRules } from './currentRules';
 import { overruledWarnings } from './overruledWarnings';
 import { RuledPipelines } from './RuledPipelines';
 import { Fleet } from '../scope';
 import { Caller } from '../../permissions/Caller';
 import { CalendarStore } from '../../database/calendar/CalendarStore';
+import { PipelineAccess } from '../../engine/PipelineAccess';
 
 type Rule = Policy | Freeze;
 

@@ -1,7 +1,7 @@
 import { CalendarStore } from '../../database/calendar/CalendarStore';
-import { PipelineAccess } from '../../engine/changePipeline';
 import { ruleWithCurrentNames } from '../../outbound/environments/currentNames';
 import { Environments } from '../../outbound/environments/Environments';
+import { PipelineAccess } from '../../engine/PipelineAccess';
 
 export type Rules = Awaited<ReturnType<CalendarStore['rules']>>;
 

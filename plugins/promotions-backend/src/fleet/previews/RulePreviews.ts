@@ -25,7 +25,6 @@ import {
   parsePolicyScope,
 } from '../../engine/administration/schemas';
 import { Actor } from '../../engine/callers';
-import { PipelineAccess } from '../../engine/changePipeline';
 import { ruleWithCurrentNames } from '../../outbound/environments/currentNames';
 import { Caller } from '../../permissions/Caller';
 import { currentRules, Rules } from '../calendar/currentRules';
@@ -35,6 +34,7 @@ import { RuledPipeline, RuledPipelines } from '../calendar/RuledPipelines';
 import { Fleet } from '../scope';
 import { environmentStageNames } from '../scope/environmentStageNames';
 import { Effect, passEffects } from './passEffects';
+import { PipelineAccess } from '../../engine/PipelineAccess';
 
 const MAX_LISTED = 100;
 /** Each costs a snapshot and a pass. */

@@ -10,11 +10,9 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/internal';
 import { isDeepStrictEqual } from 'node:util';
 import { isAutomatic } from '../../planner/pass/watched';
-import {
-  changePipeline,
-  EngineSnapshot,
-  PipelineAccess,
-} from '../../engine/changePipeline';
+import { changePipeline } from '../../engine/changePipeline';
+import { PipelineAccess } from '../../engine/PipelineAccess';
+import { EngineSnapshot } from '../../engine/administration/rules';
 
 export type Effect = NonNullable<FreezePreview['effects']>[number];
 

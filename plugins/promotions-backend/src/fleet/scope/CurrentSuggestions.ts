@@ -2,13 +2,11 @@ import { LoggerService } from '@backstage/backend-plugin-api';
 import { Cache } from '@promotions/backstage-plugin-promotions-node/internal';
 import { FleetStore } from '../../database/fleet/FleetStore';
 import { FleetStage } from '../../database/fleet/types';
-import {
-  PipelineAccess,
-  readSnapshotIfDeclared,
-} from '../../engine/changePipeline';
+import { readSnapshotIfDeclared } from '../../engine/changePipeline';
 import { ScopedPipeline } from './FleetScope';
 import { withoutSetup } from './rounds';
 import { createSuggestionProjector, ProjectedSuggestion } from './suggestion';
+import { PipelineAccess } from '../../engine/PipelineAccess';
 
 interface Evaluation {
   /** The revisions of the pipeline, and of those that it depends on. */

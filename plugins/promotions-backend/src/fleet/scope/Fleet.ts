@@ -7,7 +7,6 @@ import {
   FleetFilter,
   Freeze,
 } from '@promotions/backstage-plugin-promotions-common';
-import { PipelineAccess } from '../../engine/changePipeline';
 import { EnvironmentCache } from '../../outbound/environments/EnvironmentCache';
 import { ruleWithCurrentNames } from '../../outbound/environments/currentNames';
 import { Environments } from '../../outbound/environments/Environments';
@@ -16,13 +15,14 @@ import { Database } from '../../database/database';
 import { freezes as storedFreezes } from '../../database/administration/rules';
 import { FleetStore, FacetFilter } from '../../database/fleet/FleetStore';
 import { VersionStore } from '../../database/versions/VersionStore';
-import { CatchUp } from './CatchUp';
+import { Projector } from './Projector';
 import { CurrentSuggestions } from './CurrentSuggestions';
 import { FleetScope } from './FleetScope';
 import { RowRules } from './project';
 import { buildRows, projectChanges, projectFreezes } from './rounds';
 import { toFacetFilters } from './facetFilters';
 import { listEnvironments } from '../../database/tables/environments';
+import { PipelineAccess } from '../../engine/PipelineAccess';
 
 const CATCH_UP_INTERVAL = { seconds: 10 };
 
@@ -32,10 +32,10 @@ const CATCH_UP_INTERVAL = { seconds: 10 };
 export class Fleet {
   readonly database: Database;
   readonly store: FleetStore;
-  readonly projector: CatchUp;
+  readonly projector: Projector;
   readonly suggestions: CurrentSuggestions;
   /** Separate from the projector, so that a new freeze delays no request. */
-  readonly #freezeProjector: CatchUp;
+  readonly #freezeProjector: Projector;
   /** As of the projector's last round. */
   #hasOutdatedFreezes = false;
   readonly versions: VersionStore;
@@ -57,8 +57,8 @@ export class Fleet {
         environments.from(await database.single(listEnvironments)),
       );
 
-    this.projector = new CatchUp(() => this.#project(readRules));
-    this.#freezeProjector = new CatchUp(() =>
+    this.projector = new Projector(() => this.#project(readRules));
+    this.#freezeProjector = new Projector(() =>
       projectFreezes(access, readRules),
     );
   }

@@ -3,11 +3,7 @@ import { Basis, ProjectionStore } from '../../database/fleet/ProjectionStore';
 import { Projected } from '../../database/fleet/types';
 import { listHeldFreight } from '../../database/pipelines/versionRecords';
 import { inBatches } from '../../database/sql/rows';
-import {
-  PipelineAccess,
-  querySnapshot,
-  readSnapshots,
-} from '../../engine/changePipeline';
+import { querySnapshot, readSnapshots } from '../../engine/changePipeline';
 import {
   project,
   projectDocument,
@@ -15,6 +11,7 @@ import {
   PROJECTION_VERSION,
   RowRules,
 } from './project';
+import { PipelineAccess } from '../../engine/PipelineAccess';
 
 /** Pipelines per transaction. SQLite's only connection is occupied meanwhile. */
 const READ_BATCH_SIZE = 20;

@@ -20,12 +20,7 @@ import { CanaryActions } from '@promotions/backstage-plugin-promotions-node/inte
 import { appendTimeline } from '../../planner/pass/state/appended';
 import { listBoardCanaries } from '../../planner/pass/canaries';
 import { Actor } from '../../engine/callers';
-import {
-  changePipeline,
-  EngineSnapshot,
-  PipelineAccess,
-  queryPipeline,
-} from '../../engine/changePipeline';
+import { changePipeline, queryPipeline } from '../../engine/changePipeline';
 import {
   assertActive,
   assertNotExternal,
@@ -36,6 +31,8 @@ import { messageOf } from '../../lib/messageOf';
 import { withTimeoutMessage } from '../../lib/timeout';
 import { Outbounds, stagesOf } from '../../outbound/createOutbounds';
 import { selectCanary } from './selectCanary';
+import { PipelineAccess } from '../../engine/PipelineAccess';
+import { EngineSnapshot } from '../../engine/administration/rules';
 
 const TIMEOUT_MS = 30_000;
 

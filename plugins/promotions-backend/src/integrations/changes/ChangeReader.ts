@@ -15,16 +15,13 @@ import {
   listChangesToRead,
   withChangeReading,
 } from '../../planner/pass/changeReadings';
-import {
-  changePipeline,
-  EngineSnapshot,
-  PipelineAccess,
-  queryPipeline,
-} from '../../engine/changePipeline';
+import { changePipeline, queryPipeline } from '../../engine/changePipeline';
 import { StageReader } from '../../execution/desiredState/StageReader';
 import { messageOf } from '../../lib/messageOf';
 import { listCommits } from './listCommits';
 import { listOtherWorkloads } from './manifests';
+import { PipelineAccess } from '../../engine/PipelineAccess';
+import { EngineSnapshot } from '../../engine/administration/rules';
 
 interface Options {
   access: PipelineAccess;

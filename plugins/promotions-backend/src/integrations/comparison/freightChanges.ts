@@ -10,7 +10,7 @@ import {
   replacedVersion,
   snapshotIndex,
 } from '@promotions/backstage-plugin-promotions-common/internal';
-import { PipelineAccess, readSnapshot } from '../../engine/changePipeline';
+import { readSnapshot } from '../../engine/changePipeline';
 import { findFreight, findStage } from '../../engine/lookup';
 import {
   changedArtifacts,
@@ -24,6 +24,7 @@ import {
   withCommits,
 } from './artifactChanges';
 import { Comparer, CompareRequest } from './Comparer';
+import { PipelineAccess } from '../../engine/PipelineAccess';
 
 /** Maximum number of commits returned per repository. */
 export const MAX_COMMITS = 250;

@@ -11,13 +11,11 @@ import {
   IndexedCommit,
   UnindexedFreight,
 } from '../../database/versions/CommitStore';
-import {
-  PipelineAccess,
-  readSnapshotIfDeclared,
-} from '../../engine/changePipeline';
+import { readSnapshotIfDeclared } from '../../engine/changePipeline';
 import { watchedPaths } from './artifactChanges';
 import { Comparer, CompareRequest } from './Comparer';
 import { MAX_COMMITS } from './freightChanges';
+import { PipelineAccess } from '../../engine/PipelineAccess';
 
 /** Number of versions per pipeline that are indexed after an upgrade. */
 const MAX_BACKLOG = 100;

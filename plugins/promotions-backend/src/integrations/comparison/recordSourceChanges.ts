@@ -1,8 +1,8 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
-import { FollowUpWork } from '../../engine/changePipeline';
 import { Comparer } from './Comparer';
 import { ChangesAccess } from './freightChanges';
 import { promotionChanges } from './promotionChanges';
+import { FollowUpWork } from '../../engine/PipelineAccess';
 
 /**
  * Stores the source commits of promotions that have just started, while the

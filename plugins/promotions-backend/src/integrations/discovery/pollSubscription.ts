@@ -18,7 +18,6 @@ import {
 } from '@promotions/backstage-plugin-promotions-node/internal';
 import { originOrder } from '../../planner/versions/placement';
 import { SubscriptionState, TrackedArtifact } from '../../database/Store';
-import { PipelineAccess } from '../../engine/changePipeline';
 import { Mask } from '../../execution/secrets/Mask';
 import { withTimeoutMessage } from '../../lib/timeout';
 import { Outbounds, stagesOf } from '../../outbound';
@@ -27,6 +26,7 @@ import { masking } from '../sources/masking';
 import { QueryContext } from '../sources/querySource';
 import { listingNotes } from './listingNotes';
 import { identity, isSameLine, newestOffered, track } from './tracking';
+import { PipelineAccess } from '../../engine/PipelineAccess';
 
 export type DiscoveringPipeline = Pick<
   PipelineSnapshot,

@@ -14,9 +14,10 @@ import { audited } from '../../lib/audit';
 import { rejectUnsafeJson } from '../../lib/http/unsafeJson';
 import { ReportResolver } from '../reportResolver/ReportResolver';
 import { EventRefusedError } from './errors';
-import { ValidatedBody, ReadEvent, readFormat, SentEvent } from './formats';
+import { ValidatedBody, readFormat, SentEvent } from './formats';
 import { RateLimit } from '../../lib/RateLimit';
 import { EventFormat, ConfiguredSender } from './Sender';
+import { ReadEvent } from './formats/ParsedBody';
 
 /** Limits on the rate, age and size of events. */
 export interface EventLimits {

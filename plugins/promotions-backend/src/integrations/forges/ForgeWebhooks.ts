@@ -13,12 +13,13 @@ import {
 } from '@promotions/backstage-plugin-promotions-node';
 import { findCheckQuery } from '../../planner/pass/checks';
 import { withChecks } from '../../planner/pass/state/facts';
-import { changePipeline, PipelineAccess } from '../../engine/changePipeline';
+import { changePipeline } from '../../engine/changePipeline';
 import { WaitingStore } from '../../database/forges/WaitingStore';
 import { Watcher } from '../watcher/Watcher';
 import { KeyedThrottle } from './KeyedThrottle';
 import { queriesCommit, concernsCommit } from './commitStatus';
 import { WatchedRepositories } from './WatchedRepositories';
+import { PipelineAccess } from '../../engine/PipelineAccess';
 
 /** A build reports many checks in a row, and each poll costs requests. */
 const COOLDOWN_MS = 5_000;

@@ -1,7 +1,6 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
 import { EventsService } from '@backstage/plugin-events-node';
 import { Grant } from '../../outbound/grants';
-import { PipelineAccess } from '../../engine/changePipeline';
 import { Registry } from '../../engine/registry';
 import { Database } from '../../database/database';
 import { ReportStore } from '../../database/forges/ReportStore';
@@ -11,6 +10,7 @@ import { DeploymentReporter } from './DeploymentReporter';
 import { ForgeWebhooks } from './ForgeWebhooks';
 import { ReportOptions } from './ReportRound';
 import { WatchedRepositories } from './WatchedRepositories';
+import { PipelineAccess } from '../../engine/PipelineAccess';
 
 /** Returns undefined if no grant enables deployments. */
 export function createDeploymentReporter(

@@ -1,5 +1,5 @@
 import { withRules } from '../../engine/administration/rules';
-import { PipelineAccess } from '../../engine/changePipeline';
+import { PipelineAccess } from '../../engine/PipelineAccess';
 
 /**
  * Returns the environment's owners and the configured contacts of a stage, or

@@ -1,8 +1,6 @@
-import {
-  PipelineAccess,
-  readSnapshotIfDeclared,
-} from '../../engine/changePipeline';
+import { readSnapshotIfDeclared } from '../../engine/changePipeline';
 import { MessageContext } from './Audience';
+import { PipelineAccess } from '../../engine/PipelineAccess';
 
 /** Reads the entity of a pipeline, and the environment of one of its stages. */
 export async function placeOf(

@@ -1,10 +1,10 @@
 import { MIN_ALERT_DELAY_MS } from '@promotions/backstage-plugin-promotions-common/internal';
 import { OutageFact } from '../../database/outages/outages';
-import { PipelineAccess } from '../../engine/changePipeline';
 import { ownersOf } from '../../permissions/resources';
 import { Audience } from '../notifications/Audience';
 import { placeOf } from '../notifications/placeOf';
 import { OUTAGE_KIND, outageNotification } from './outageNotification';
+import { PipelineAccess } from '../../engine/PipelineAccess';
 
 /** One pipeline can fail for ever, which must not hide later outages of its host. */
 const NEW_OUTAGE_AFTER_MS = 24 * 60 * 60_000;

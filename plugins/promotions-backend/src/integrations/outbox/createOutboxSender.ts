@@ -11,10 +11,7 @@ import { predatesPause } from '@promotions/backstage-plugin-promotions-common/in
 import { hostname } from 'node:os';
 import { ulid } from 'ulid';
 import { pendingApproval } from '../../engine/approvals/pendingApproval';
-import {
-  PipelineAccess,
-  readSnapshotIfDeclared,
-} from '../../engine/changePipeline';
+import { readSnapshotIfDeclared } from '../../engine/changePipeline';
 import { publishByStep, publishChange } from './changeEvents';
 import { Audience } from '../notifications/Audience';
 import { ChatChannel, ChatChannelConfig } from '../notifications/ChatChannel';
@@ -30,6 +27,7 @@ import {
   OutboxSenderOptions,
 } from './OutboxSender';
 import { signalChange } from './signals';
+import { PipelineAccess } from '../../engine/PipelineAccess';
 
 export interface OutboxServices {
   /** Without these two, notifications have user names instead of display names. */

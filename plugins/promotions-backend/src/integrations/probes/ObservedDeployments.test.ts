@@ -8,9 +8,9 @@ import {
   ProbeSession,
   QueryResult,
 } from './ObservedDeployments';
-import { Probe } from './probes';
 import { withReporters } from './reporters';
 import { RevisionMatcher } from '../reportResolver/RevisionMatcher';
+import { Probe } from './Probe';
 
 const watch = {
   type: 'Healthy',

@@ -12,7 +12,6 @@ import { LatestReport, Store } from '../../database/Store';
 import { EventSender } from '../../engine/callers';
 import { messageOf } from '../../lib/messageOf';
 import { querySource } from '../sources/querySource';
-import type { Probe } from './probes';
 import {
   isManifestCommit,
   isNews,
@@ -20,6 +19,7 @@ import {
 } from '../reportResolver/observations';
 import { SeenReport } from '../reportResolver/RepeatDetector';
 import type { RevisionMatcher } from '../reportResolver/RevisionMatcher';
+import { Probe } from './Probe';
 
 export interface QueryResult {
   queriedAt: Date;

@@ -1,11 +1,11 @@
 import { WatchedSnapshot } from '../../database/Store';
 import {
   changePipeline,
-  EngineSnapshot,
-  PipelineAccess,
   readSnapshotIfDeclared,
 } from '../../engine/changePipeline';
 import { KeyedBatcher } from '../../lib/KeyedBatcher';
+import { PipelineAccess } from '../../engine/PipelineAccess';
+import { EngineSnapshot } from '../../engine/administration/rules';
 
 interface Edit<T = unknown> {
   /**

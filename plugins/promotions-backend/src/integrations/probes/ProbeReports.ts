@@ -1,15 +1,13 @@
 import { PendingEvent } from '@promotions/backstage-plugin-promotions-common/internal';
 import { lookupFor } from '../../planner/pass/deployments/resolveRevision';
-import {
-  EngineSnapshot,
-  PipelineAccess,
-  querySnapshot,
-} from '../../engine/changePipeline';
+import { querySnapshot } from '../../engine/changePipeline';
 import { EventSender } from '../../engine/callers';
 import { EventReceiver } from '../events/EventReceiver';
 import { SentEvent } from '../events/formats';
 import { pendingEvent } from '../reportResolver/EventIntake';
 import { ProbeBatches } from './ProbeBatches';
+import { PipelineAccess } from '../../engine/PipelineAccess';
+import { EngineSnapshot } from '../../engine/administration/rules';
 
 /**
  * The one snapshot of a probe, and the reports that its write will apply. A watch

@@ -18,12 +18,12 @@ import {
 import { withChecks } from '../../planner/pass/state/facts';
 import {
   changePipeline,
-  PipelineAccess,
   readSnapshotIfDeclared,
 } from '../../engine/changePipeline';
 import { stagesOf } from '../../outbound';
 import { messageOf } from '../../lib/messageOf';
 import { QueryContext, querySource } from '../sources/querySource';
+import { PipelineAccess } from '../../engine/PipelineAccess';
 
 export interface CheckContext extends QueryContext {
   access: PipelineAccess;

@@ -20,7 +20,6 @@ import { pickSet } from '@promotions/backstage-plugin-promotions-node/internal';
 import { isDeepStrictEqual } from 'node:util';
 import { Observation } from '../../database/Store';
 import { QueryContext, querySource } from '../sources/querySource';
-import { StageWatch } from '../../database/conditions/stageWatches';
 import { ProbeInput } from './ProbeInputs';
 import {
   Matcher,
@@ -33,17 +32,7 @@ import { EventReceiver } from '../events/EventReceiver';
 import { RepeatDetector, SeenReport } from '../reportResolver/RepeatDetector';
 import { RevisionMatcher } from '../reportResolver/RevisionMatcher';
 import { WriteContext, writeResult } from './writeResult';
-
-export interface Probe extends StageWatch {
-  pipelineId: string;
-  /** The target whose deployments it reports. */
-  reportsFor?: string;
-  /**
-   * Targets without a reporter that this probe could report for if it set
-   * `target`.
-   */
-  couldReportFor?: string[];
-}
+import { Probe } from './Probe';
 
 export interface ProbeContext extends QueryContext, WriteContext {
   deployments?: {

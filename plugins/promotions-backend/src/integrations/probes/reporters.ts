@@ -2,7 +2,7 @@ import { Pipeline } from '@promotions/backstage-plugin-promotions-common';
 import { isDeepStrictEqual } from 'node:util';
 import { StageWatch } from '../../database/conditions/stageWatches';
 import { QueryContext } from '../sources/querySource';
-import type { Probe } from './probes';
+import { Probe } from './Probe';
 
 /**
  * Assigns at most one reporting watch to each target, because two could keep

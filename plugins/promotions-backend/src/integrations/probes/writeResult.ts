@@ -14,7 +14,6 @@ import {
   findCondition,
   withConditions,
 } from '../../planner/pass/state/conditions';
-import { EngineSnapshot, PipelineAccess } from '../../engine/changePipeline';
 import { isOver } from '../../engine/healthChecks';
 import { WatchedSnapshot } from '../../database/Store';
 import { StageWatch } from '../../database/conditions/stageWatches';
@@ -22,6 +21,8 @@ import { matches } from '../reportResolver/observations';
 import { ProbeBatches } from './ProbeBatches';
 import { ProbeReports } from './ProbeReports';
 import { isStillWatched } from './healthChecks';
+import { PipelineAccess } from '../../engine/PipelineAccess';
+import { EngineSnapshot } from '../../engine/administration/rules';
 
 export interface WriteContext {
   access: PipelineAccess;

@@ -2,8 +2,8 @@ import { mockServices } from '@backstage/backend-test-utils';
 import { cacheBudget } from '@promotions/backstage-plugin-promotions-node/internal';
 import { pipeline } from '@promotions/testkit/fixtures';
 import { outboundTo } from '@promotions/testkit/engine';
-import { EngineSnapshot } from '../../engine/changePipeline';
 import { HistorySearch } from './HistorySearch';
+import { EngineSnapshot } from '../../engine/administration/rules';
 
 /** The first search never finishes. */
 async function setUp() {

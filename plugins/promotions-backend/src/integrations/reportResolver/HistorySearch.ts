@@ -18,8 +18,8 @@ import {
 import { Outbounds, stagesOf } from '../../outbound';
 import { Store } from '../../database/Store';
 import { DesiredStateObserver } from '../../execution/desiredState/DesiredStateObserver';
-import { EngineSnapshot } from '../../engine/changePipeline';
 import { withTimeoutMessage } from '../../lib/timeout';
+import { EngineSnapshot } from '../../engine/administration/rules';
 
 /**
  * Maximum number of cached results per pipeline. Well above the usual number of

@@ -7,7 +7,7 @@ import { resultWithin } from '@promotions/backstage-plugin-promotions-node/inter
 import { Resolution, SeenRevisions, StoredReport } from '../../database/Store';
 import { Repeat } from '../../database/events/repeats';
 import { EventOutcome, EventSender } from '../../engine/callers';
-import { PipelineAccess, queryPipeline } from '../../engine/changePipeline';
+import { queryPipeline } from '../../engine/changePipeline';
 import { DesiredStateObserver } from '../../execution/desiredState/DesiredStateObserver';
 import { EventIntake, IntakeLimits } from './EventIntake';
 import { HistorySearch, HistorySearchOptions } from './HistorySearch';
@@ -21,6 +21,7 @@ import {
 } from './resolutions';
 import { settleRepeats } from './settleRepeats';
 import { createRevisionMatcher, RevisionMatcher } from './RevisionMatcher';
+import { PipelineAccess } from '../../engine/PipelineAccess';
 
 /** How long a response waits for its report to reach the engine. */
 const MAX_RESPONSE_WAIT_MS = 5_000;

@@ -11,8 +11,8 @@ import {
 import { emptyFreightStatus } from '../../planner/pass/state/stays';
 import { lookupKey } from '../../planner/pass/deployments/resolveRevision';
 import { SeenRevisions } from '../../database/Store';
-import { EngineSnapshot } from '../../engine/changePipeline';
 import { RevisionMatcher } from './RevisionMatcher';
+import { EngineSnapshot } from '../../engine/administration/rules';
 
 const [OURS, NEXT, LATER, OTHER, QUICK] = [...'abcde'].map(digit =>
   digit.repeat(40),

@@ -12,11 +12,7 @@ import {
   ReportedPlace,
   resolveRevision,
 } from '../../planner/pass/deployments/resolveRevision';
-import {
-  EngineSnapshot,
-  PipelineAccess,
-  queryPipeline,
-} from '../../engine/changePipeline';
+import { queryPipeline } from '../../engine/changePipeline';
 import type { LatestReport, SeenRevisions } from '../../database/Store';
 import { identifyVersions, namesUnknownVersion } from './externalVersions';
 import { findFailedRevision } from './findFailedRevision';
@@ -28,6 +24,8 @@ import {
   ListedImages,
   listPipelineImages,
 } from './runningImages';
+import { PipelineAccess } from '../../engine/PipelineAccess';
+import { EngineSnapshot } from '../../engine/administration/rules';
 
 /** A revision to report, with what the running images say about it. */
 type SelectedRevision = Pick<PendingEvent, 'expected' | 'imageMatch'> & {

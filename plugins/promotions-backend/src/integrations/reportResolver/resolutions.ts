@@ -5,10 +5,10 @@ import {
   lookupKey,
 } from '../../planner/pass/deployments/resolveRevision';
 import { Resolution, StoredReport } from '../../database/Store';
-import { EngineSnapshot } from '../../engine/changePipeline';
 import { CommitFields } from '../../execution/desiredState/DesiredStateObserver';
 import { HistorySearch } from './HistorySearch';
 import { RevisionMatcher } from './RevisionMatcher';
+import { EngineSnapshot } from '../../engine/administration/rules';
 
 /** How long a report waits for git before it is deferred. */
 const MAX_WAIT_MS = 2_000;

@@ -2,9 +2,9 @@ import { commitOf } from '@promotions/backstage-plugin-promotions-common/interna
 import { isDeepStrictEqual } from 'node:util';
 import { Repeat, repeatedState } from '../../database/events/repeats';
 import { StoredReport, WatchedSnapshot } from '../../database/Store';
-import { PipelineAccess } from '../../engine/changePipeline';
 import { Outbounds, stagesOf } from '../../outbound';
 import { RepeatDetector, selectStageVersions } from './RepeatDetector';
+import { PipelineAccess } from '../../engine/PipelineAccess';
 
 interface Options {
   access: PipelineAccess;

@@ -12,12 +12,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/internal';
 import { isDeepStrictEqual } from 'node:util';
 import { digestOf } from '../../database/changeLog/entries';
-import {
-  changePipeline,
-  EngineSnapshot,
-  PipelineAccess,
-  queryPipeline,
-} from '../../engine/changePipeline';
+import { changePipeline, queryPipeline } from '../../engine/changePipeline';
 import { isLost } from '../../execution/desiredState/claims';
 import { DesiredStateObserver } from '../../execution/desiredState/DesiredStateObserver';
 import { destinationsOf } from '../../execution/desiredState/destinations';
@@ -25,6 +20,8 @@ import { messageOf } from '../../lib/messageOf';
 import { findLostReleases, StageGap } from './findLostReleases';
 import { planAdoptions } from './planAdoptions';
 import { BranchHistory, readBranch } from './readBranch';
+import { PipelineAccess } from '../../engine/PipelineAccess';
+import { EngineSnapshot } from '../../engine/administration/rules';
 
 /** Number of pipelines per page. Each takes several reads of git. */
 const PAGE_SIZE = 10;

@@ -14,13 +14,14 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/internal';
 import { LostRelease, withAdoption } from '../../planner/pass/state/adoption';
 import { withBaseline } from '../../planner/pass/state/freight';
-import { EngineSnapshot, PipelineAccess } from '../../engine/changePipeline';
 import { withUnlistedFreight } from '../../engine/commands/freight/createFreight';
 import { hold, resume } from '../../engine/commands/holds/holds';
 import { currentWatches } from '../probes/healthChecks';
 import { UnrecordedRelease, StageGap } from './findLostReleases';
 import { listUnusedApprovals } from './listUnusedApprovals';
 import { NamedVersion } from './readBranch';
+import { PipelineAccess } from '../../engine/PipelineAccess';
+import { EngineSnapshot } from '../../engine/administration/rules';
 
 type Changes = Pick<CatchUpPlan, 'adoptions' | 'created' | 'unsettled'>;
 

@@ -21,8 +21,9 @@ import {
 import { z } from 'zod';
 import { ProbeBatches } from '../probes/ProbeBatches';
 import { ProbeInputs } from '../probes/ProbeInputs';
-import { Probe, ProbeContext } from '../probes/probes';
+import { ProbeContext } from '../probes/probes';
 import { ProbeRunner } from './ProbeRunner';
+import { Probe } from '../probes/Probe';
 
 const WATCH: ConditionWatch = {
   type: 'Healthy',

@@ -4,14 +4,9 @@ import { WatchHandle } from '@promotions/backstage-plugin-promotions-node/intern
 import { isDeepStrictEqual } from 'node:util';
 import { PollCoordinator } from '../probes/PollCoordinator';
 import { ProbeInput, ProbeInputs } from '../probes/ProbeInputs';
-import {
-  nextProbeIn,
-  peek,
-  Probe,
-  ProbeContext,
-  probeOnce,
-} from '../probes/probes';
+import { nextProbeIn, peek, ProbeContext, probeOnce } from '../probes/probes';
 import { isProvenByImages } from '../reportResolver/RepeatDetector';
+import { Probe } from '../probes/Probe';
 
 /** Added to the request timeout, for the reads before and the writes after it. */
 export const LEASE_MARGIN_MS = 15_000;

@@ -14,13 +14,14 @@ import { WriteBatcher } from '../../lib/WriteBatcher';
 import { stageWatches } from '../../database/conditions/stageWatches';
 import { ProbeBatches } from '../probes/ProbeBatches';
 import { ProbeInputs } from '../probes/ProbeInputs';
-import { Probe, ProbeContext } from '../probes/probes';
+import { ProbeContext } from '../probes/probes';
 import { withReporters } from '../probes/reporters';
 import { PollCoordinator } from '../probes/PollCoordinator';
 import { DeployedVersionFinder } from '../discovery/DeployedVersionFinder';
 import { DiscoveryContext, discoverOnce } from '../discovery/subscriptions';
 import { LEASE_MARGIN_MS, ProbeRunner } from './ProbeRunner';
 import { RequestLimiter } from './RequestLimiter';
+import { Probe } from '../probes/Probe';
 
 /** A refresh does not repeat a poll that is younger, to spare the hosts. */
 const MIN_REFRESH_AGE_MS = 5_000;

@@ -1,10 +1,10 @@
 import { Cache } from '@promotions/backstage-plugin-promotions-node/internal';
 import { createHash } from 'node:crypto';
 import {
-  ClusterPlace,
   Environment,
-  Pipeline,
   Stage,
+  ClusterPlace,
+  Pipeline,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   entityName,
@@ -12,7 +12,6 @@ import {
   placesNamed,
 } from '@promotions/backstage-plugin-promotions-common/internal';
 import { describeClusterResource } from '../clusters';
-import { stageIn } from './currentNames';
 import {
   ownsAnythingOn,
   ownsCluster,
@@ -22,6 +21,7 @@ import {
   ownsUrl,
   findReferencedResource,
 } from './ownership';
+import { stageIn } from './currentNames';
 
 /** The pipeline of a stage, as expressions see it. */
 export interface PipelineIdentity {

@@ -1,18 +1,25 @@
 import {
   Environment,
+  Stage,
   FreezeScope,
   FreightWithStatus,
   Gate,
-  Stage,
 } from '@promotions/backstage-plugin-promotions-common';
 import { PipelineSnapshot } from '@promotions/backstage-plugin-promotions-common/internal';
-import type { Environments } from './Environments';
 
 /*
  * A rename rewrites nothing: the configuration and documents cannot be
  * rewritten, and history should not be. Former names are instead replaced here
  * when data is read, so that decisions only compare current names.
  */
+
+/** The part of `Environments` that knows their former names. */
+interface KnownNames {
+  all: readonly Environment[];
+  find(name: string | undefined): Environment | undefined;
+  currentName(name: string): string;
+  currentName(name: string | undefined): string | undefined;
+}
 
 /** A policy or a freeze. */
 export type Rule = FreezeScope & { gates?: Gate[] };
@@ -27,24 +34,8 @@ type Facts = Pick<
   | 'taskAuthorizations'
 >;
 
-/** Returns the stage as a member of the environment. */
-export function stageIn(
-  known: Environments,
-  stage: Stage,
-  environment: Environment | undefined,
-): Stage {
-  const member = { ...stage, environment: environment?.name };
-  return hasRenames(known)
-    ? {
-        ...member,
-        originalEnvironment: environment?.formerNames?.[0],
-        gates: stage.gates.map(gate => gateWithCurrentName(known, gate)),
-      }
-    : member;
-}
-
 export function ruleWithCurrentNames<T extends Rule>(
-  known: Environments,
+  known: KnownNames,
   rule: T,
 ): T {
   if (!hasRenames(known)) {
@@ -74,7 +65,7 @@ export function ruleWithCurrentNames<T extends Rule>(
 
 /** @param facts - With a pipeline whose stages are already assigned. */
 export function factsWithCurrentNames<T extends Facts>(
-  known: Environments,
+  known: KnownNames,
   facts: T,
 ): T {
   if (!hasRenames(known)) {
@@ -104,7 +95,7 @@ export function environmentsNamedBy(
 }
 
 function freightWithCurrentNames(
-  known: Environments,
+  known: KnownNames,
   freight: FreightWithStatus,
 ): FreightWithStatus {
   const { verifiedIn, rejections } = freight.status;
@@ -125,22 +116,38 @@ function freightWithCurrentNames(
   return { ...freight, status };
 }
 
-function gateWithCurrentName(known: Environments, gate: Gate): Gate {
+function gateWithCurrentName(known: KnownNames, gate: Gate): Gate {
   return 'environment' in gate ? withCurrentName(known, gate) : gate;
 }
 
 function withCurrentName<T extends { environment?: string }>(
-  known: Environments,
+  known: KnownNames,
   value: T,
 ): T {
   const environment = known.currentName(value.environment);
   return environment === value.environment ? value : { ...value, environment };
 }
 
-function currentNames(known: Environments, names: string[]): string[] {
+function currentNames(known: KnownNames, names: string[]): string[] {
   return [...new Set(names.map(name => known.currentName(name)))];
 }
 
-function hasRenames({ all }: Environments): boolean {
+function hasRenames({ all }: KnownNames): boolean {
   return all.some(({ formerNames }) => formerNames !== undefined);
+}
+
+/** Returns the stage as a member of the environment. */
+export function stageIn(
+  known: KnownNames,
+  stage: Stage,
+  environment: Environment | undefined,
+): Stage {
+  const member = { ...stage, environment: environment?.name };
+  return hasRenames(known)
+    ? {
+        ...member,
+        originalEnvironment: environment?.formerNames?.[0],
+        gates: stage.gates.map(gate => gateWithCurrentName(known, gate)),
+      }
+    : member;
 }

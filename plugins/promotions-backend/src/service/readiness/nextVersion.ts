@@ -13,8 +13,11 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/internal';
 import { isDeepStrictEqual } from 'node:util';
 import { freightId } from '../../planner/versions/freightId';
-import { AccessSubject } from '../../engine/administration/rules';
-import { EngineSnapshot, querySnapshot } from '../../engine/changePipeline';
+import {
+  EngineSnapshot,
+  AccessSubject,
+} from '../../engine/administration/rules';
+import { querySnapshot } from '../../engine/changePipeline';
 import { CheckedPipeline } from '../../execution/preflight/findProblems';
 import {
   DiscoveryContext,

@@ -8,7 +8,7 @@ import { audited } from '../../lib/audit';
 import { Caller } from '../../permissions/Caller';
 import { buildAuditMeta, SentRequest } from './auditMeta';
 import { authorize } from './authorize';
-import { Created, Handlers, HandlerSources, Result } from './handlers';
+import { Created, Handlers, Result } from './handlers';
 import { Input } from './openResource';
 import { administrationHandlers } from './routes/administration';
 import { approvalHandlers } from './routes/approvals';
@@ -23,6 +23,7 @@ import { runHandlers } from './routes/runs';
 import { serviceHandlers } from './routes/service';
 import { stageHandlers } from './routes/stages';
 import { templateHandlers } from './routes/templates';
+import { HandlerSources } from './HandlerSources';
 
 export interface OperationResponse<O extends Operation> {
   status: number;

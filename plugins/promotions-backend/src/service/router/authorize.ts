@@ -18,9 +18,9 @@ import { Actor } from '../../engine/callers';
 import { boardPermissions, Caller } from '../../permissions/Caller';
 import { PromotionsPermission } from '../../permissions/CallerSources';
 import { VisiblePipeline } from '../../permissions/visibility';
-import type { HandlerSources } from './handlers';
 import { Input, OpenedCall, openResource } from './openResource';
 import { permissionChecks } from './permissionChecks';
+import { HandlerSources } from './HandlerSources';
 
 /** Operations that stop something are not listed: they never wait for a host. */
 const NEEDS_CURRENT_DOCUMENT = new Set<string>([

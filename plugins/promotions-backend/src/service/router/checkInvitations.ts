@@ -8,7 +8,7 @@ import { Invitation } from '../../database/gates/invitations';
 import { listSubstituteApprovers } from '../../engine/approvals/invitees';
 import { Caller } from '../../permissions/Caller';
 import { ownersOf } from '../../permissions/resources';
-import type { HandlerSources } from './handlers';
+import { HandlerSources } from './HandlerSources';
 
 /**
  * Compares the caller's permissions with the approvals to which the caller was

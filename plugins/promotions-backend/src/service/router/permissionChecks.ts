@@ -18,8 +18,8 @@ import { withFreightIds } from '../../engine/queries/resolveFreight';
 import { assertMayLift, assertMayReject } from '../../permissions/rejections';
 import { fileAccess } from './fileAccess';
 import { checkInvitations } from './checkInvitations';
-import type { HandlerSources } from './handlers';
 import { OpenedCall } from './openResource';
+import { HandlerSources } from './HandlerSources';
 
 type Call<Id extends keyof typeof operations> = OpenedCall<
   (typeof operations)[Id]

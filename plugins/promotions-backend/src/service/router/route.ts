@@ -5,6 +5,7 @@ import { parseRequest } from '../../lib/http/parse';
 import { Authorizer } from '../../permissions/Authorizer';
 import type { OperationRunner } from './OperationRunner';
 import { sendJson } from './sendJson';
+import { expressPath } from './expressPath';
 
 /** Dependencies of every route. */
 export interface RouteContext {
@@ -59,9 +60,4 @@ async function parseAndAudit(
       Promise.reject(error),
     );
   }
-}
-
-/** Converts an operation's path to Express syntax. */
-export function expressPath(operation: Operation): string {
-  return operation.path.replace(/\{(\w+)\}/g, ':$1');
 }

@@ -2,10 +2,10 @@ import { LoggerService } from '@backstage/backend-plugin-api';
 import { isDeepStrictEqual } from 'node:util';
 import { inBatches } from '../../database/sql/rows';
 import { readRules } from '../../engine/administration/rules';
-import { PipelineAccess } from '../../engine/changePipeline';
 import { AccessChecker } from '../../execution/preflight/AccessChecker';
 import { NO_ENVIRONMENTS } from '../../outbound/environments/Environments';
 import { findInvalidRules } from '../../outbound/environments/invalidRules';
+import { PipelineAccess } from '../../engine/PipelineAccess';
 
 /**
  * Reports the gaps in the configuration to operators, so that they learn of them

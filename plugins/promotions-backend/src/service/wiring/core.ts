@@ -12,7 +12,6 @@ import {
   suspiciousKeyWarnings,
   environmentWarnings,
 } from '../config';
-import { PipelineAccess } from '../../engine/changePipeline';
 import { EnvironmentCache } from '../../outbound/environments/EnvironmentCache';
 import { failingSenders } from '../../engine/queries/health';
 import { createEngine, EngineHooks } from '../../engine/createEngine';
@@ -40,6 +39,7 @@ import { ReportResolver } from '../../integrations/reportResolver/ReportResolver
 import { AccessAudit } from '../validation/AccessAudit';
 import { createHealthCheck } from './health';
 import { Services } from './services';
+import { PipelineAccess } from '../../engine/PipelineAccess';
 
 /** Callbacks through which the engine notifies the rest of the backend. */
 export type EngineListener = EngineHooks & Pick<PipelineAccess, 'written'>;

@@ -1,24 +1,11 @@
-import {
-  Condition,
-  ConditionWatch,
-  Stage,
-  TargetState,
-  TaskState,
-} from '../../model';
+import { Condition, ConditionWatch, Stage, TargetState } from '../../model';
 import { conditionName } from '../../document/checkTypes';
 import { parenthetical, sentence } from '../../lib/sentences';
 import { SYNC_WINDOW_CLOSED } from '../../model/expectedWait';
 import { hasApplied, reportAbout, targetStatesOf } from '../../serving';
 import { healthTypes } from './health';
 import { PodEvidence } from './pods';
-
-export interface DeployOutcome {
-  state: TaskState;
-  /** Describes the progress, failure or success. */
-  message: string;
-  /** ISO 8601 time at which the last awaited event happened. */
-  since: string;
-}
+import { DeployOutcome } from './DeployOutcome';
 
 /**
  * State of the deploy phase: enough targets report the freight as deployed,

@@ -11,3 +11,4 @@ export * from './run';
 export * from './targetReports';
 export * from './tasks';
 export * from './reportedChanges';
+export * from './DeployOutcome';

@@ -2,7 +2,7 @@ import { formatList } from '../../lib/sentences';
 import { toInstant, toMillis } from '../../lib/time/instant';
 import { StageRun, TaskState } from '../../model';
 import { describePods, areNewPodsFailing, StageServing } from '../../serving';
-import type { DeployOutcome } from './deploy';
+import { DeployOutcome } from './DeployOutcome';
 
 /** How long doubtful pods must stay ready. Twice the default grace period of a terminating pod. */
 export const MIN_READY_MS = 60_000;

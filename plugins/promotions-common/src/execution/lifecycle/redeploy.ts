@@ -2,8 +2,9 @@ import { instantName } from '../../lib/sentences';
 import { toInstant, toMillis } from '../../lib/time/instant';
 import { StageRun } from '../../model';
 import { reportAbout } from '../../serving';
-import { DeployOutcome, evaluateDeploy } from './deploy';
+import { evaluateDeploy } from './deploy';
 import { hasPassed } from './phase';
+import { DeployOutcome } from './DeployOutcome';
 
 /** Longer than the interval at which Argo CD polls git by default. */
 const REPORT_TIMEOUT_MS = 5 * 60_000;

@@ -1,10 +1,7 @@
 import type { SnapshotIndex } from '../lookup/SnapshotIndex';
 import { compareFreight, isAlternative } from '../../versions';
-import { Freight, FreightRequest, Stage } from '../../model';
+import { Freight, Stage } from '../../model';
 import { own } from '../../lib/own';
-import type { Choice } from './choose';
-import type { Selection } from './Selection';
-import { upToDate } from './whyNot';
 
 /**
  * Whether following an upstream stage would replace a version of an alternative
@@ -49,57 +46,4 @@ export function replacedByHotfix(
     replaced !== undefined &&
     freight.via === undefined &&
     compareFreight(freight, replaced) >= 0;
-}
-
-/** The choice of one of the requests for an origin. */
-interface RequestChoice {
-  request: FreightRequest;
-  choice: Choice;
-}
-
-/**
- * Picks the newest of the choices that the requests for one origin made. If
- * none is newer than the current freight, the stage may follow its upstream back.
- */
-export function bestChoice(
-  selection: Selection,
-  origin: string,
-  all: RequestChoice[],
-): Choice {
-  const current = selection.current(origin);
-  const isReplaced = replacedByHotfix(selection.index, selection.stage, origin);
-  const choices = all.map(({ choice }) =>
-    current &&
-    choice.freight &&
-    (compareFreight(choice.freight, current) > 0 || isReplaced(choice.freight))
-      ? {
-          freight: current,
-          message: upToDate(selection.index.snapshot, selection.stage, current),
-        }
-      : choice,
-  );
-  const [newest] = choices
-    .flatMap(({ freight }) => freight ?? [])
-    .sort(compareFreight);
-  const best = choices.find(({ freight }) => freight === newest) ?? choices[0];
-  if (!current || newest !== current) {
-    return best;
-  }
-  // The first request explains best what the stage is waiting for.
-  return stepBack(all, current) ?? (choices[0].freight ? best : choices[0]);
-}
-
-/**
- * Only the request that brought the current freight can go back, and not while
- * another upstream runs that freight, or the stage would alternate between both.
- */
-function stepBack(all: RequestChoice[], current: Freight): Choice | undefined {
-  const following = all.filter(
-    ({ request }) => request.sources.selection === 'MatchUpstream',
-  );
-  return following.some(({ choice }) => choice.freight === current)
-    ? undefined
-    : following.find(
-        ({ request, choice }) => request.via === current.via && choice.freight,
-      )?.choice;
 }

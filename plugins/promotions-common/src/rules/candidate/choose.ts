@@ -1,4 +1,3 @@
-import { bestChoice } from './alternatives';
 import {
   displayVersion,
   freightVersions,
@@ -6,18 +5,12 @@ import {
   declaredOrigin,
   requireNewerFreight,
 } from '../../versions';
-import { FreightRequest, FreightWithStatus } from '../../model';
+import { FreightRequest } from '../../model';
 import { isSuspect } from '../objections';
 import { Selection } from './Selection';
 import { openRequirement, upToDate, whyNot } from './whyNot';
 import { changeLimit } from './changeLimit';
-
-/** The freight that a policy would promote, or why there is none. */
-export interface Choice {
-  freight?: FreightWithStatus;
-  /** Describes the choice, or why there is none. */
-  message: string;
-}
+import { Choice, bestChoice } from './bestChoice';
 
 /**
  * Chooses the candidate of an origin and its alternatives, even if it cannot be

@@ -1,31 +1,13 @@
 import { compareFreight, isReturn } from '../../versions';
 import { GateResult } from '../gates/GateRule';
-import {
-  FreightWithStatus,
-  PipelineSnapshot,
-  RequirementKind,
-  Stage,
-} from '../../model';
+import { FreightWithStatus, PipelineSnapshot, Stage } from '../../model';
 import { own } from '../../lib/own';
 import { SnapshotIndex, snapshotIndex } from '../lookup/SnapshotIndex';
 import { RuledGate, waived } from './stageGates';
 import { baselineIn } from '../baseline';
 import { isSuspect } from '../objections';
 import { hasRunIn } from '../goingBack';
-
-/** Gates that check whether a version has proved itself elsewhere. */
-const READINESS: RequirementKind[] = [
-  'condition',
-  'dependency',
-  'noUpstreamFailure',
-  'verifiedIn',
-  'wait',
-];
-
-/**
- * These can check anything, so the ones from policies also apply to rollbacks.
- */
-const FREE_FORM: RequirementKind[] = ['check', 'expression'];
+import { REQUIREMENT_TRAITS } from '../../model/requirementTraits';
 
 const WAIVED: GateResult = Object.freeze({
   status: 'Met',
@@ -116,11 +98,11 @@ export function gateFor(
       isRollback || (direction !== 'forward' && cause !== 'destination');
     return goesBack && !stopsRollback ? waived(gate, WAIVED_ACCESS) : gate;
   }
+  const { checks } = REQUIREMENT_TRAITS[gate.kind];
   const isWaived =
     gate.policy === undefined
-      ? direction !== 'forward' &&
-        [...READINESS, ...FREE_FORM].includes(gate.kind)
-      : direction === 'back' && READINESS.includes(gate.kind);
+      ? direction !== 'forward' && checks !== 'permission'
+      : direction === 'back' && checks === 'readiness';
   const result = direction === 'baseline' ? WAIVED_FOR_BASELINE : WAIVED;
   return isWaived ? waived(gate, result) : gate;
 }

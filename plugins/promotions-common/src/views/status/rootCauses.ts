@@ -20,6 +20,7 @@ import {
   versionFinding,
 } from './versionCause';
 import { isOpen } from '../../model/decision';
+import { REQUIREMENT_TRAITS } from '../../model/requirementTraits';
 
 /** The finding in another stage that explains why a requirement is not met. */
 export interface RootCause extends VersionCause {
@@ -66,7 +67,7 @@ class CauseSearch {
             : [];
         });
       }
-      return ['upstream', 'soak', 'noUpstreamFailure'].includes(kind)
+      return REQUIREMENT_TRAITS[kind]?.waitsForStages
         ? this.#inStages(who)
         : [];
     });

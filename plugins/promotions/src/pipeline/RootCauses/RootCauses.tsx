@@ -3,8 +3,8 @@ import { useActionAnalytics } from '../../data/useActionAnalytics';
 import { useTabState } from '../../navigation/useTabState';
 import { useTexts } from '../../texts/useTexts';
 import { Sentence } from '../../ui';
-import type { StagePanelView } from '../StagePanel';
 import styles from './RootCauses.module.css';
+import { StagePanelView } from '../StagePanel/views';
 
 /** The tab of the panel that explains each kind of cause. */
 const VIEWS: Record<RootCause['kind'], StagePanelView> = {

@@ -3,10 +3,10 @@ import {
   BoardStage,
 } from '@promotions/backstage-plugin-promotions-common';
 import { PromotionDraft } from '../../promotion/PromoteDialog';
-import { StagePanelView } from '../StagePanel';
 import { LiveBoard } from '../board/useBoard';
 import { StageDecisions } from '../board/useDecisions';
 import { CurrentUser } from '../../model/approvals';
+import { StagePanelView } from '../StagePanel/views';
 
 export interface StageGraphProps {
   board: Board;

@@ -30,22 +30,9 @@ import { NowTab } from './NowTab';
 import { WhyTab } from './WhyTab';
 import { themeClassName } from '../../ui/themeClassName';
 import styles from './StagePanel.module.css';
+import { StagePanelView, TAB_BY_VIEW } from './views';
 
 const TABS = ['now', 'why', 'history', 'help'] as const;
-
-/** The tab of each value of `view`. Shared links contain all of them. */
-const TAB_BY_VIEW = {
-  now: 'now',
-  conditions: 'now',
-  configuration: 'now',
-  why: 'why',
-  approvals: 'why',
-  history: 'history',
-  runs: 'history',
-  help: 'help',
-} as const;
-
-export type StagePanelView = keyof typeof TAB_BY_VIEW;
 
 export interface StagePanelProps {
   board: Board;

@@ -1,1 +1,1 @@
-export { StagePanel, type StagePanelView } from './StagePanel';
+export { StagePanel } from './StagePanel';

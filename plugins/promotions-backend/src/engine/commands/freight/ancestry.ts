@@ -14,7 +14,8 @@ import {
   haveEqualRanks,
   originOrder,
 } from '../../../planner/versions/placement';
-import { EngineSnapshot, PipelineAccess } from '../../changePipeline';
+import { PipelineAccess } from '../../PipelineAccess';
+import { EngineSnapshot } from '../../administration/rules';
 
 /** Builds finish out of order only if they overlap, so few versions are compared. */
 const MAX_COMPARED = 10;

@@ -2,13 +2,14 @@ import { ClearFreightRequest } from '@promotions/backstage-plugin-promotions-com
 import { displayVersion } from '@promotions/backstage-plugin-promotions-common/internal';
 import { appendTimeline } from '../../../planner/pass/state/appended';
 import { withClearing } from '../../../planner/pass/state/freight';
-import { changePipeline, PipelineAccess } from '../../changePipeline';
+import { changePipeline } from '../../changePipeline';
 import { Actor } from '../../callers';
 import {
   assertNotExternal,
   findFreight,
   findPermittedStage,
 } from '../../lookup';
+import { PipelineAccess } from '../../PipelineAccess';
 
 /**
  * Exempts freight from a stage's upstream and soak requirements, but not from

@@ -1,6 +1,6 @@
 import { hasPlanChanged } from '@promotions/backstage-plugin-promotions-common/internal';
 import { changeFreight } from '../../../planner/pass/state/freight';
-import { EngineSnapshot } from '../../changePipeline';
+import { EngineSnapshot } from '../../administration/rules';
 
 /**
  * Stores the details that a registry has confirmed for freight, such as a digest.

@@ -29,12 +29,7 @@ import { freightId } from '../../../planner/versions/freightId';
 import { moveFreight } from '../../../planner/pass/state/stays';
 import { originOrder, withMadeAt } from '../../../planner/versions/placement';
 import { appendTimeline } from '../../../planner/pass/state/appended';
-import {
-  changePipeline,
-  EngineSnapshot,
-  PipelineAccess,
-  readSnapshot,
-} from '../../changePipeline';
+import { changePipeline, readSnapshot } from '../../changePipeline';
 import { Actor } from '../../callers';
 import { withoutStatus } from '../../lookup';
 import { withdrawalOf } from '../../withdrawal';
@@ -48,6 +43,8 @@ import {
 } from './missingArtifacts';
 import { findSameVersion, isDiscovered, missingIn } from './sameVersion';
 import { withFreightUpdate } from './updateFreight';
+import { PipelineAccess } from '../../PipelineAccess';
+import { EngineSnapshot } from '../../administration/rules';
 
 /** An image whose tag points to another digest in the registry. */
 export interface TagMismatch {

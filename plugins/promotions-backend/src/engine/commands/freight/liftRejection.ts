@@ -2,9 +2,10 @@ import { NotFoundError } from '@backstage/errors';
 import { displayVersion } from '@promotions/backstage-plugin-promotions-common/internal';
 import { appendTimeline } from '../../../planner/pass/state/appended';
 import { withoutRejection } from '../../../planner/pass/state/freight';
-import { changePipeline, PipelineAccess } from '../../changePipeline';
+import { changePipeline } from '../../changePipeline';
 import { Actor } from '../../callers';
 import { findFreight } from '../../lookup';
+import { PipelineAccess } from '../../PipelineAccess';
 
 /** @throws NotFoundError if the rejection does not exist */
 export async function liftRejection(

@@ -13,14 +13,12 @@ import { isTerminal } from '@promotions/backstage-plugin-promotions-node';
 import { isDeepStrictEqual } from 'node:util';
 import { appendTimeline } from '../../../planner/pass/state/appended';
 import { changeFreight } from '../../../planner/pass/state/freight';
-import {
-  changePipeline,
-  EngineSnapshot,
-  PipelineAccess,
-} from '../../changePipeline';
+import { changePipeline } from '../../changePipeline';
 import { findFreight } from '../../lookup';
 import { completeFreight } from './completeFreight';
 import { withConfirmedDetails } from './sameVersion';
+import { PipelineAccess } from '../../PipelineAccess';
+import { EngineSnapshot } from '../../administration/rules';
 
 /** The answers of the artifacts' sources to whether they exist. */
 export interface LookupResults {

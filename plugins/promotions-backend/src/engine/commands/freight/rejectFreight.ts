@@ -2,9 +2,10 @@ import { RejectFreightRequest } from '@promotions/backstage-plugin-promotions-co
 import { displayVersion } from '@promotions/backstage-plugin-promotions-common/internal';
 import { appendTimeline } from '../../../planner/pass/state/appended';
 import { withRejection } from '../../../planner/pass/state/freight';
-import { changePipeline, PipelineAccess } from '../../changePipeline';
+import { changePipeline } from '../../changePipeline';
 import { Actor } from '../../callers';
 import { findFreight, findStage } from '../../lookup';
+import { PipelineAccess } from '../../PipelineAccess';
 
 /** Blocks freight from one stage and its environment, or from all stages. */
 export async function rejectFreight(

@@ -8,8 +8,9 @@ import {
 import { appendTimeline } from '../../../planner/pass/state/appended';
 import { changeFreight } from '../../../planner/pass/state/freight';
 import { Actor } from '../../callers';
-import { changePipeline, PipelineAccess } from '../../changePipeline';
+import { changePipeline } from '../../changePipeline';
 import { findFreight, withoutStatus } from '../../lookup';
+import { PipelineAccess } from '../../PipelineAccess';
 
 /** @throws ConflictError if a final stage runs it, or may need it for a rollback */
 export async function retractFreight(

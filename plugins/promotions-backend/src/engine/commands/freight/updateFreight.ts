@@ -6,14 +6,12 @@ import {
 import { displayVersion } from '@promotions/backstage-plugin-promotions-common/internal';
 import { changeFreight } from '../../../planner/pass/state/freight';
 import { appendTimeline } from '../../../planner/pass/state/appended';
-import {
-  changePipeline,
-  EngineSnapshot,
-  PipelineAccess,
-} from '../../changePipeline';
+import { changePipeline } from '../../changePipeline';
 import { Actor } from '../../callers';
 import { findFreight, freightNamed, withoutStatus } from '../../lookup';
 import { withMissingAllowed } from './missingArtifacts';
+import { PipelineAccess } from '../../PipelineAccess';
+import { EngineSnapshot } from '../../administration/rules';
 
 /**
  * Updates the alias, metadata or labels, or allows missing artifacts. The

@@ -31,11 +31,7 @@ import {
   refusalOf,
   stepRefusalOf,
 } from '../../approvals/approvalRefusals';
-import {
-  changePipeline,
-  EngineSnapshot,
-  PipelineAccess,
-} from '../../changePipeline';
+import { changePipeline } from '../../changePipeline';
 import { approvalDecision } from '../../queries/approvalDecision';
 import { Actor } from '../../callers';
 import { promotionOf } from '../../queries/inbox';
@@ -49,6 +45,8 @@ import {
   otherMembers,
 } from '../../lookup';
 import { digestsIn, planChangedError } from '../../approvals/reviewedPlans';
+import { PipelineAccess } from '../../PipelineAccess';
+import { EngineSnapshot } from '../../administration/rules';
 
 /**
  * Approves or rejects freight at an approval gate or a running approval step.

@@ -1,4 +1,4 @@
-import { EngineSnapshot } from '../../changePipeline';
+import { EngineSnapshot } from '../../administration/rules';
 
 /** Returns the name of a gate for messages: its ID, or the title of a freeze. */
 export function gateName(

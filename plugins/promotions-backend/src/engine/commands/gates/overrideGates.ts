@@ -17,11 +17,7 @@ import {
 import { ulid } from 'ulid';
 import { appendTimeline } from '../../../planner/pass/state/appended';
 import { withOverrides } from '../../../planner/pass/state/facts';
-import {
-  changePipeline,
-  EngineSnapshot,
-  PipelineAccess,
-} from '../../changePipeline';
+import { changePipeline } from '../../changePipeline';
 import { PipelineEdit } from '../../planChange';
 import { Actor } from '../../callers';
 import {
@@ -43,6 +39,8 @@ import {
   findOpenPromotion,
 } from '../promotions/existingPromotion';
 import { gateName } from './gateName';
+import { PipelineAccess } from '../../PipelineAccess';
+import { EngineSnapshot } from '../../administration/rules';
 
 /**
  * Overrides gates and freezes for freight, or a set, in one stage. Each

@@ -6,7 +6,8 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/internal';
 import { appendTimeline } from '../../../planner/pass/state/appended';
 import { Invitation } from '../../../database/gates/invitations';
-import { changePipeline, PipelineAccess } from '../../changePipeline';
+import { changePipeline } from '../../changePipeline';
+import { PipelineAccess } from '../../PipelineAccess';
 
 /**
  * Records whether the permission policy denies an invited approver. Backstage

@@ -2,9 +2,10 @@ import { NotFoundError } from '@backstage/errors';
 import { versionIn } from '@promotions/backstage-plugin-promotions-common/internal';
 import { appendTimeline } from '../../../planner/pass/state/appended';
 import { withoutOverride } from '../../../planner/pass/state/facts';
-import { changePipeline, PipelineAccess } from '../../changePipeline';
+import { changePipeline } from '../../changePipeline';
 import { Actor } from '../../callers';
 import { gateName } from './gateName';
+import { PipelineAccess } from '../../PipelineAccess';
 
 /**
  * @throws NotFoundError if the override does not exist or is no longer active

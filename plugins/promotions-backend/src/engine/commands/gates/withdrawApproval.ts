@@ -7,10 +7,11 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/internal';
 import { appendTimeline } from '../../../planner/pass/state/appended';
 import { withoutApproval } from '../../../planner/pass/state/facts';
-import { changePipeline, PipelineAccess } from '../../changePipeline';
+import { changePipeline } from '../../changePipeline';
 import { approvalDecision } from '../../queries/approvalDecision';
 import { Actor } from '../../callers';
 import { findFreight, findStage } from '../../lookup';
+import { PipelineAccess } from '../../PipelineAccess';
 
 /**
  * Withdraws the caller's own approval or rejection, even if the gate has been

@@ -18,8 +18,8 @@ import {
 import { appendTimeline } from '../../../planner/pass/state/appended';
 import { changeFreight } from '../../../planner/pass/state/freight';
 import { withHolds, withoutHold } from '../../../planner/pass/state/facts';
-import { EngineSnapshot } from '../../changePipeline';
 import { Actor } from '../../callers';
+import { EngineSnapshot } from '../../administration/rules';
 
 /**
  * Sets a hold on the origin when a user promotes freight other than the

@@ -6,9 +6,10 @@ import {
   permissionToLift,
 } from '@promotions/backstage-plugin-promotions-common/internal';
 import { withAcceptedChanges } from '../../../planner/pass/state/desiredStates';
-import { changePipeline, PipelineAccess } from '../../changePipeline';
+import { changePipeline } from '../../changePipeline';
 import { Actor } from '../../callers';
 import { resume } from './holds';
+import { PipelineAccess } from '../../PipelineAccess';
 
 /**
  * Resumes automation, which may then overwrite an outside change.

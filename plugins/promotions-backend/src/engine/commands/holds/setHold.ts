@@ -7,10 +7,11 @@ import {
   mainOrigins,
   originKey,
 } from '@promotions/backstage-plugin-promotions-common/internal';
-import { changePipeline, PipelineAccess } from '../../changePipeline';
+import { changePipeline } from '../../changePipeline';
 import { Actor } from '../../callers';
 import { assertActive, assertNotExternal, findStage } from '../../lookup';
 import { hold } from './holds';
+import { PipelineAccess } from '../../PipelineAccess';
 
 /**
  * Stops automatic promotion of an origin's freight to a stage. Replaces an

@@ -9,10 +9,11 @@ import {
   withPromotionUpdates,
 } from '../../../planner/pass/state/work';
 import { appendTimeline } from '../../../planner/pass/state/appended';
-import { changePipeline, PipelineAccess } from '../../changePipeline';
+import { changePipeline } from '../../changePipeline';
 import { Actor } from '../../callers';
 import { endedEntry } from './endedEntry';
 import { notPendingError } from './existingPromotion';
+import { PipelineAccess } from '../../PipelineAccess';
 
 /**
  * Aborts a promotion. A pending one ends immediately, a running one as soon as

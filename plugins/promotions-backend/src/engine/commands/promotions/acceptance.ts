@@ -16,7 +16,6 @@ import {
   warningsToForce,
 } from '@promotions/backstage-plugin-promotions-common/internal';
 import { ConflictError } from '@backstage/errors';
-import { EngineSnapshot } from '../../changePipeline';
 import { assertActive } from '../../lookup';
 import { assertStageUnchanged } from '../preconditions';
 import { classifyRequest } from '../../../planner/pass/rollback/classifyRequest';
@@ -24,6 +23,7 @@ import { PromotionIntent } from './intent';
 import { ResolvedSubmission } from './submission';
 import { assertNonePending } from './existingPromotion';
 import { assertRetryable, rollbackOfRetry } from './retries';
+import { EngineSnapshot } from '../../administration/rules';
 
 /** Throws if the request is refused after all, given its response after the pass. */
 export type CheckAfterPass = (response: CreatePromotionResponse) => void;

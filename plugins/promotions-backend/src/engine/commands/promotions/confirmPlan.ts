@@ -10,7 +10,7 @@ import { appendTimeline } from '../../../planner/pass/state/appended';
 import { assessRequest } from '../../../planner/pass/requests';
 import { digestsIn, planOfMembers } from '../../approvals/reviewedPlans';
 import { Actor } from '../../callers';
-import { EngineSnapshot } from '../../changePipeline';
+import { EngineSnapshot } from '../../administration/rules';
 
 /**
  * Moves a waiting promotion to the current plan, if the actor has reviewed that

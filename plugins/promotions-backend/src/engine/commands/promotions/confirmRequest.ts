@@ -6,11 +6,12 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/internal';
 import { assessRequest } from '../../../planner/pass/requests';
 import { Actor } from '../../callers';
-import { changePipeline, PipelineAccess } from '../../changePipeline';
+import { changePipeline } from '../../changePipeline';
 import { decidePromotion } from './decidePromotion';
 import { findPending } from './existingPromotion';
 import { toConfirmationIntent } from './intent';
 import { startDespiteUpstream } from './renewRequest';
+import { PipelineAccess } from '../../PipelineAccess';
 
 /**
  * Repeats a pending request: a rollback whose stage has recovered, or the promotion

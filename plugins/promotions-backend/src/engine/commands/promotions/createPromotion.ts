@@ -4,12 +4,13 @@ import {
   PromotionRefusedError,
 } from '@promotions/backstage-plugin-promotions-common';
 import { Actor } from '../../callers';
-import { changePipeline, PipelineAccess } from '../../changePipeline';
+import { changePipeline } from '../../changePipeline';
 import { namedIn } from '../../lookup';
 import { withOutcomes } from '../../queries/outcomes';
 import { decidePromotion } from './decidePromotion';
 import { PinnedRequest, PromotionIntent, toIntent } from './intent';
 import { Submission } from './submission';
+import { PipelineAccess } from '../../PipelineAccess';
 
 /**
  * Requests the promotion of freight to a stage. The same rules apply to every

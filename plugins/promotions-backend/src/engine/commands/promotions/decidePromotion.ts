@@ -6,7 +6,6 @@ import {
   decideTogether,
   isRetryable,
 } from '@promotions/backstage-plugin-promotions-common/internal';
-import { EngineSnapshot, PipelineAccess } from '../../changePipeline';
 import {
   assertTakesPromotions,
   findMembers,
@@ -19,6 +18,8 @@ import { joinPromotion } from './joinPromotion';
 import { respond } from './respond';
 import { assertRetryable } from './retries';
 import { ResolvedSubmission, Submission } from './submission';
+import { PipelineAccess } from '../../PipelineAccess';
+import { EngineSnapshot } from '../../administration/rules';
 
 type RequestCase =
   /** The request has been made before, or has been fulfilled since the caller read the stage. */

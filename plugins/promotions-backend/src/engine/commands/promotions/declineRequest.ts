@@ -10,9 +10,10 @@ import {
 import { appendTimeline } from '../../../planner/pass/state/appended';
 import { assessRequest } from '../../../planner/pass/requests';
 import { Actor } from '../../callers';
-import { changePipeline, PipelineAccess } from '../../changePipeline';
+import { changePipeline } from '../../changePipeline';
 import { assertActive } from '../../lookup';
 import { findPending } from './existingPromotion';
+import { PipelineAccess } from '../../PipelineAccess';
 
 /**
  * Declines the override that a pending promotion requests. The promotion does

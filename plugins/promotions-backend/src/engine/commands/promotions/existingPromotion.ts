@@ -9,9 +9,9 @@ import {
   promotionNoun,
 } from '@promotions/backstage-plugin-promotions-common/internal';
 import { hasPromotionEnded } from '../../../planner/pass/state/work';
-import { PipelineAccess } from '../../changePipeline';
 import { fulfillingPromotionId } from '../preconditions';
 import { ResolvedSubmission } from './submission';
+import { PipelineAccess } from '../../PipelineAccess';
 
 interface PromotionTarget {
   stage: string;

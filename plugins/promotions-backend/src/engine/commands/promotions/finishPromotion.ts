@@ -17,18 +17,16 @@ import { withLanding } from '../../../planner/pass/landings';
 import { withPromotionUpdates } from '../../../planner/pass/state/work';
 import { withRedeployment } from '../../../planner/pass/redeployment';
 import { withWrittenStates } from '../../../planner/pass/state/desiredStates';
-import {
-  changePipeline,
-  EngineSnapshot,
-  PipelineAccess,
-} from '../../changePipeline';
+import { changePipeline } from '../../changePipeline';
 import { readFacts, withPinnedInputs } from '../../work/facts';
 import { ofPromotion } from '../../work/work';
 import { checksAfter } from '../../healthChecks';
 import { endedEntry, EndPhase } from './endedEntry';
+import { PipelineAccess } from '../../PipelineAccess';
+import { EngineSnapshot } from '../../administration/rules';
 
 /** The results of a promotion's steps. */
-interface StepsReport
+export interface StepsReport
   extends Pick<Promotion, 'message' | 'cause'>, Pick<Landing, 'rollout'> {
   /** Conditions to watch after success, while the freight is in the stage. */
   healthChecks?: ConditionWatch[];

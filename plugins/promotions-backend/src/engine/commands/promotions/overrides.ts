@@ -1,7 +1,7 @@
 import { assertPlanUnchanged } from '../../approvals/reviewedPlans';
-import { EngineSnapshot } from '../../changePipeline';
 import { withGatesOverridden } from '../gates/overrideGates';
 import { ResolvedSubmission } from './submission';
+import { EngineSnapshot } from '../../administration/rules';
 
 /**
  * Applies the request's overrides, if any. They last while the promotion is

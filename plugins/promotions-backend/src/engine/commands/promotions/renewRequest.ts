@@ -10,8 +10,8 @@ import {
 import { appendTimeline } from '../../../planner/pass/state/appended';
 import { assessRequest } from '../../../planner/pass/requests';
 import { Actor } from '../../callers';
-import { EngineSnapshot } from '../../changePipeline';
 import { PromotionIntent } from './intent';
+import { EngineSnapshot } from '../../administration/rules';
 
 /** The effect of a second request on a promotion that is still open. */
 type Renewal = { next: EngineSnapshot } & (

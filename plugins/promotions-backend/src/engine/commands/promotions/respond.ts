@@ -14,10 +14,10 @@ import { assessRequest } from '../../../planner/pass/requests';
 import { listSideEffects } from '../../../planner/pass/rollback/sideEffects';
 import { promotionSteps } from '../../../planner/pass/promotions';
 import { withPlanDigest } from '../../approvals/reviewedPlans';
-import { EngineSnapshot } from '../../changePipeline';
 import { PipelineEdit } from '../../planChange';
 import { CheckAfterPass } from './acceptance';
 import { ResolvedSubmission } from './submission';
+import { EngineSnapshot } from '../../administration/rules';
 
 /** The result of applying a request to the snapshot, before the pass. */
 interface AppliedRequest {

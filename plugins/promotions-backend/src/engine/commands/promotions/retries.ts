@@ -9,8 +9,8 @@ import {
   rolledBackBy,
   whyNotRetryable,
 } from '@promotions/backstage-plugin-promotions-common/internal';
-import { PipelineAccess } from '../../changePipeline';
 import { currentRetryPlan } from '../../retryPlans';
+import { PipelineAccess } from '../../PipelineAccess';
 
 /** @throws ConflictError */
 export function assertRetryable(

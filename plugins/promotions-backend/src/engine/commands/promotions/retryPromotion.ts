@@ -6,11 +6,12 @@ import {
   RetryPromotionRequest,
 } from '@promotions/backstage-plugin-promotions-common';
 import { Actor } from '../../callers';
-import { changePipeline, PipelineAccess } from '../../changePipeline';
+import { changePipeline } from '../../changePipeline';
 import { submitPromotion } from './createPromotion';
 import { decidePromotion } from './decidePromotion';
 import { promotionOfId } from './existingPromotion';
 import { toRetryIntent } from './intent';
+import { PipelineAccess } from '../../PipelineAccess';
 
 /**
  * Requests a new promotion of the same freight, which reuses the steps that are

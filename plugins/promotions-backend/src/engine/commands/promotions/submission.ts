@@ -3,8 +3,9 @@ import {
   Stage,
 } from '@promotions/backstage-plugin-promotions-common';
 import { Actor } from '../../callers';
-import { EngineSnapshot, PipelineAccess } from '../../changePipeline';
 import { PromotionIntent } from './intent';
+import { PipelineAccess } from '../../PipelineAccess';
+import { EngineSnapshot } from '../../administration/rules';
 
 /** A request for a promotion or a retry, and its caller. */
 export interface Submission {

@@ -1,9 +1,9 @@
 import { StageRun } from '@promotions/backstage-plugin-promotions-common';
 import { canAbort } from '@promotions/backstage-plugin-promotions-common/internal';
 import { abortRun as abortionOf } from '../../../planner/pass/reruns';
-import { PipelineAccess } from '../../changePipeline';
 import { Actor } from '../../callers';
 import { assertPossible, changeRun } from './changeRun';
+import { PipelineAccess } from '../../PipelineAccess';
 
 /**
  * Aborts a run and its running tasks.

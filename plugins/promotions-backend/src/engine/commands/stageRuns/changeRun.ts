@@ -5,12 +5,10 @@ import { leadingRun } from '../../../planner/pass/runsTogether';
 import { RunChanges } from '../../../planner/pass/reruns';
 import { append } from '../../../planner/pass/state/appended';
 import { withRuns, withTaskUpdates } from '../../../planner/pass/state/work';
-import {
-  changePipeline,
-  EngineSnapshot,
-  PipelineAccess,
-} from '../../changePipeline';
+import { changePipeline } from '../../changePipeline';
 import { findRun } from '../../queries/getRun';
+import { PipelineAccess } from '../../PipelineAccess';
+import { EngineSnapshot } from '../../administration/rules';
 
 /**
  * Changes a run. The pass in the same write creates its tasks or concludes it.

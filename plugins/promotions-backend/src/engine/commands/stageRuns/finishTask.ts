@@ -8,12 +8,10 @@ import { append } from '../../../planner/pass/state/appended';
 import { withHealthChecks } from '../../../planner/pass/state/stays';
 import { withTaskUpdates } from '../../../planner/pass/state/work';
 import { TaskLease } from '../../../database/Store';
-import {
-  changePipeline,
-  EngineSnapshot,
-  PipelineAccess,
-} from '../../changePipeline';
+import { changePipeline } from '../../changePipeline';
 import { checksWith } from '../../healthChecks';
+import { PipelineAccess } from '../../PipelineAccess';
+import { EngineSnapshot } from '../../administration/rules';
 
 /**
  * Ends a task on behalf of its lease owner. The consequences for its run, and

@@ -17,11 +17,12 @@ import { waitingFor } from '../../../planner/pass/requests';
 import { clearanceOf } from '../../../database/changeLog/writes';
 import { NO_ENVIRONMENTS } from '../../../outbound/environments/Environments';
 import { stagesOf } from '../../../outbound/createOutbounds';
-import { EngineSnapshot, PipelineAccess } from '../../changePipeline';
 import { Actor } from '../../callers';
 import { assertActive, findPermittedStage } from '../../lookup';
 import { writesToEnvironment } from '../../work/knownWrites';
 import { assertPossible, changeRun } from './changeRun';
+import { PipelineAccess } from '../../PipelineAccess';
+import { EngineSnapshot } from '../../administration/rules';
 
 /**
  * Reruns a phase of a run and all later phases. If the freight could be

@@ -1,7 +1,8 @@
 import { StageTask } from '@promotions/backstage-plugin-promotions-common';
 import { withTaskUpdates } from '../../../planner/pass/state/work';
 import { TaskLease } from '../../../database/Store';
-import { changePipeline, PipelineAccess } from '../../changePipeline';
+import { changePipeline } from '../../changePipeline';
+import { PipelineAccess } from '../../PipelineAccess';
 
 export type TaskProgress = Pick<StageTask, 'measurements' | 'message'>;
 

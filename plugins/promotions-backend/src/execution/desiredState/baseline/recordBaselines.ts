@@ -14,15 +14,13 @@ import {
   WritingStep,
   WrittenField,
 } from '../../../database/promotions/versionFields';
-import {
-  changePipeline,
-  EngineSnapshot,
-  PipelineAccess,
-} from '../../../engine/changePipeline';
+import { changePipeline } from '../../../engine/changePipeline';
 import { withUnlistedFreight } from '../../../engine/commands/freight/createFreight';
 import { withLookups } from '../../../engine/commands/freight/missingArtifacts';
 import { Write, writesTo } from '../writes';
 import { findReplaced } from './findReplaced';
+import { PipelineAccess } from '../../../engine/PipelineAccess';
+import { EngineSnapshot } from '../../../engine/administration/rules';
 
 /** Queries the sources of artifacts for whether they exist. Never rejects. */
 export type LookUpArtifacts = (

@@ -9,9 +9,9 @@ import { parseAs } from '../../../lib/http/parse';
 import { isManifestCommit } from '../../reportResolver/observations';
 import { EventRefusedError } from '../errors';
 import { ConfiguredSender } from '../Sender';
-import type { ParsedBody } from '.';
 import { resolveLocation } from './location';
 import { sanitizeMessage, stableId } from './text';
+import { ParsedBody } from './ParsedBody';
 
 /** The length limit of Kubernetes names. */
 const objectName = z.string().min(1).max(253);

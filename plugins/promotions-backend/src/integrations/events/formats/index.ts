@@ -4,12 +4,12 @@ import {
   OperationTypes,
   PendingEvent,
 } from '@promotions/backstage-plugin-promotions-common/internal';
-import { SeenRevisions } from '../../../database/Store';
 import { canonicalRef } from '../../../lib/entityRef';
 import { parseAs } from '../../../lib/http/parse';
 import { EventFormat, ConfiguredSender } from '../Sender';
 import { readArgoCd } from './argocd';
 import { readFlux } from './flux';
+import { ReadEvent, ParsedBody } from './ParsedBody';
 
 /** A deployment event as it was sent, with what its images say about it. */
 export type SentEvent = OperationTypes<
@@ -19,21 +19,6 @@ export type SentEvent = OperationTypes<
     PendingEvent,
     'expected' | 'imageMatch' | 'applied' | 'diagnosis' | 'isManifestCommit'
   >;
-
-export interface ReadEvent<TEvent> {
-  event: TEvent;
-  /** Set if the revision to report depends on the stage's promotions. */
-  candidates?: SeenRevisions;
-  /** Set if the candidates almost always confirm the event's revision. */
-  isLikely?: boolean;
-  /** See `PendingEvent`. No sender can set them in the event itself. */
-  details?: Pick<PendingEvent, 'applied' | 'diagnosis' | 'isManifestCommit'>;
-}
-
-/**
- * A parsed body: an unvalidated deployment event, or the reason to ignore it.
- */
-export type ParsedBody = ReadEvent<unknown> | { ignored: string };
 
 /** A parsed body whose event has been validated. */
 export type ValidatedBody = ReadEvent<SentEvent> | { ignored: string };

@@ -6,11 +6,12 @@ import { Store } from '../../../database/Store';
 import { messageOf } from '../../../lib/messageOf';
 import { EventReceiver } from '../EventReceiver';
 import { ReportResolver } from '../../reportResolver/ReportResolver';
-import { ReadEvent, readFormat, SentEvent } from '../formats';
+import { readFormat, SentEvent } from '../formats';
 import { PollConfig, ConfiguredSender } from '../Sender';
 import { pollArgoCd } from './argocd';
 import { pollFlux } from './flux';
 import { ChangeDetector, targetKey } from './ChangeDetector';
+import { ReadEvent } from '../formats/ParsedBody';
 
 /** Number of bodies to parse before yielding to the event loop. */
 const YIELD_EVERY = 100;

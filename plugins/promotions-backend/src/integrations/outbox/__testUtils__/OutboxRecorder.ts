@@ -2,7 +2,6 @@ import { EventParams } from '@backstage/plugin-events-node';
 import { NotificationSendOptions } from '@backstage/plugin-notifications-node';
 import { createMockStepContext } from '@promotions/backstage-plugin-promotions-node/testUtils';
 import { TestEngine, until } from '@promotions/testkit/engine';
-import { PipelineAccess } from '../../../engine/changePipeline';
 import { ChatChannelConfig } from '../../notifications/ChatChannel';
 import { createOutboxSender, OutboxServices } from '../createOutboxSender';
 import {
@@ -10,6 +9,7 @@ import {
   NotificationKind,
 } from '../../notifications/kinds';
 import { OutboxSender } from '../OutboxSender';
+import { PipelineAccess } from '../../../engine/PipelineAccess';
 
 /** Runs the real outbox sender, and records what it sends. */
 export class OutboxRecorder {

@@ -1,7 +1,8 @@
 import { CheckContext } from '../../probes/checks';
 import { ProbeBatches } from '../../probes/ProbeBatches';
 import { ProbeInputs } from '../../probes/ProbeInputs';
-import { Probe, ProbeContext, probeOnce } from '../../probes/probes';
+import { ProbeContext, probeOnce } from '../../probes/probes';
+import { Probe } from '../../probes/Probe';
 
 /** Runs one probe as the watcher does, without its schedule, cache and batching. */
 export async function runProbe(

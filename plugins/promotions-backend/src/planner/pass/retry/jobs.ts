@@ -1,7 +1,10 @@
-import { StepRecord } from '@promotions/backstage-plugin-promotions-common';
+import {
+  StepRecord,
+  StepDeclarations,
+  Stage,
+} from '@promotions/backstage-plugin-promotions-common';
 import { isAbortStep } from '../../steps/abortSteps';
 import { readsOutput } from '../../steps/secretOutputs';
-import type { EndedSteps } from './reusableSteps';
 
 /**
  * Returns the steps that belong to the job that a step polls, in order: the
@@ -112,4 +115,22 @@ function reads(
   return readsOutput({ plan: { stage }, steps }, reader.index, step =>
     step === source ? keys.filter(key => key !== ignoredOutput) : [],
   );
+}
+
+/** The steps of a promotion that did not succeed. */
+export interface EndedSteps {
+  stage: Stage;
+  steps: readonly StepRecord[];
+  runnerOf(uses: string): RunnerTraits | undefined;
+}
+
+/** The fields of a step runner that decide whether its result is reusable. */
+export interface RunnerTraits extends StepDeclarations {
+  buildsWorkDir?: boolean;
+  pure?: boolean;
+  preview?: boolean;
+  withdraw?: unknown;
+  finalOnSuccess?: boolean;
+  pollsJob?(config: Record<string, unknown>): boolean;
+  quotesPromotionId?: boolean;
 }

@@ -16,13 +16,8 @@ import {
   StepRecord,
 } from '@promotions/backstage-plugin-promotions-common';
 import { stepRecords } from '../stepRecords';
-import {
-  hasCleanupRun,
-  RestartReason,
-  reusableSteps,
-  RunnerTraits,
-} from './reusableSteps';
-import { unfinishedJobs } from './jobs';
+import { hasCleanupRun, RestartReason, reusableSteps } from './reusableSteps';
+import { RunnerTraits, unfinishedJobs } from './jobs';
 
 /**
  * Without a known desired state, changes that bypass Promotions cannot be

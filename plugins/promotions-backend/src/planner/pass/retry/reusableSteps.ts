@@ -1,9 +1,7 @@
 import {
   RetryStart,
-  Stage,
   StepDefinition,
   StepRecord,
-  StepDeclarations,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   taskSteps,
@@ -17,27 +15,9 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/internal';
 import { earlierSteps } from '../../steps/earlier';
 import { readsPromotionId } from './promotionId';
-import { hasJobFailed, stepsOfJob, writesResources } from './jobs';
+import { EndedSteps, hasJobFailed, stepsOfJob, writesResources } from './jobs';
 
 export type RestartReason = NonNullable<RetryStart['restartReason']>;
-
-/** The fields of a step runner that decide whether its result is reusable. */
-export interface RunnerTraits extends StepDeclarations {
-  buildsWorkDir?: boolean;
-  pure?: boolean;
-  preview?: boolean;
-  withdraw?: unknown;
-  finalOnSuccess?: boolean;
-  pollsJob?(config: Record<string, unknown>): boolean;
-  quotesPromotionId?: boolean;
-}
-
-/** The steps of a promotion that did not succeed. */
-export interface EndedSteps {
-  stage: Stage;
-  steps: readonly StepRecord[];
-  runnerOf(uses: string): RunnerTraits | undefined;
-}
 
 /**
  * Selects the steps of one target whose results still stand: those before the

@@ -1,6 +1,7 @@
 import { RuleReviewer } from '../../../fleet/calendar/RuleReviewer';
 import { canonicalRef } from '../../../lib/entityRef';
-import { Handlers, HandlerSources } from '../handlers';
+import { Handlers } from '../handlers';
+import { HandlerSources } from '../HandlerSources';
 
 const RULES_PAGE_SIZE = 50;
 

@@ -1,8 +1,9 @@
 import { withFreightIds } from '../../../engine/queries/resolveFreight';
 import { pipelineFilter } from '../../../permissions/visibility';
 import { checkInvitations } from '../checkInvitations';
-import { DEFAULT_PAGE_SIZE, Handlers, HandlerSources } from '../handlers';
+import { DEFAULT_PAGE_SIZE, Handlers } from '../handlers';
 import { listInbox } from './inbox';
+import { HandlerSources } from '../HandlerSources';
 
 /** Handlers for gate approvals and overrides. */
 export function approvalHandlers(sources: HandlerSources): Handlers {

@@ -18,7 +18,7 @@ import {
   ConfiguredSender,
 } from '../../../integrations/events/Sender';
 import { audited } from '../../../lib/audit';
-import { expressPath } from '../route';
+import { expressPath } from '../expressPath';
 
 /** Value of the Retry-After header when an event cannot be stored. */
 const RETRY_AFTER_SECONDS = 1;

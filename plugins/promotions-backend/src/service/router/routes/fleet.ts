@@ -8,7 +8,8 @@ import { readMatrix } from '../../../fleet/matrix/readMatrix';
 import { RulePreviews } from '../../../fleet/previews/RulePreviews';
 import { Caller } from '../../../permissions/Caller';
 import { pipelineFilter } from '../../../permissions/visibility';
-import { Handlers, HandlerSources } from '../handlers';
+import { Handlers } from '../handlers';
+import { HandlerSources } from '../HandlerSources';
 
 /** Handlers for queries across the pipelines that the caller may read. */
 export function fleetHandlers({

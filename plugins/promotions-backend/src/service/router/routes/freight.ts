@@ -4,7 +4,8 @@ import {
   resolveFreight,
   withFreightIds,
 } from '../../../engine/queries/resolveFreight';
-import { Created, Handlers, HandlerSources } from '../handlers';
+import { Created, Handlers } from '../handlers';
+import { HandlerSources } from '../HandlerSources';
 
 const FREIGHT_PAGE_SIZE = 50;
 

@@ -1,5 +1,6 @@
 import { NotFoundError } from '@backstage/errors';
-import { Handlers, HandlerSources } from '../handlers';
+import { Handlers } from '../handlers';
+import { HandlerSources } from '../HandlerSources';
 
 /** Handlers for the pipelines that are generated from annotations. */
 export function generatedHandlers({

@@ -4,7 +4,8 @@ import {
   confirmationRefusal,
   resourceOf,
 } from '../../../catalog/identity/permissions';
-import { Handlers, HandlerSources } from '../handlers';
+import { Handlers } from '../handlers';
+import { HandlerSources } from '../HandlerSources';
 
 /** Handlers that confirm whether a pipeline is new or continues an earlier one. */
 export function identityHandlers({ templates }: HandlerSources): Handlers {

@@ -5,8 +5,9 @@ import {
 import { setTimeout as sleep } from 'node:timers/promises';
 import { hasPromotionEnded } from '../../../planner/pass/state/work';
 import { WorkRef } from '../../../database/Store';
-import { Handlers, HandlerSources } from '../handlers';
+import { Handlers } from '../handlers';
 import { RouterStore } from '../store';
+import { HandlerSources } from '../HandlerSources';
 
 const DEFAULT_LINES = 200;
 

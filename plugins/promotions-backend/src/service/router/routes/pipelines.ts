@@ -23,9 +23,10 @@ import {
   VisiblePipeline,
 } from '../../../permissions/visibility';
 import { pageOfVisible } from '../../../permissions/visibility/paging';
-import { DEFAULT_PAGE_SIZE, Handlers, HandlerSources } from '../handlers';
+import { DEFAULT_PAGE_SIZE, Handlers } from '../handlers';
 import { historyQuery } from '../historyQuery';
 import { RouterStore } from '../store';
+import { HandlerSources } from '../HandlerSources';
 
 const DEFAULT_BOARD_FREIGHT = 50;
 

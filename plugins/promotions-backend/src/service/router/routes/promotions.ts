@@ -11,8 +11,9 @@ import { withFreightIds } from '../../../engine/queries/resolveFreight';
 import { promotionChanges } from '../../../integrations/comparison/promotionChanges';
 import { VisiblePipeline } from '../../../permissions/visibility';
 import { fileAccess } from '../fileAccess';
-import { Created, Handlers, HandlerSources } from '../handlers';
+import { Created, Handlers } from '../handlers';
 import { historyQuery } from '../historyQuery';
+import { HandlerSources } from '../HandlerSources';
 
 export function promotionHandlers({
   engine,

@@ -3,8 +3,9 @@ import {
   promotionCreatePermission,
   StagePermission,
 } from '@promotions/backstage-plugin-promotions-common';
-import { Handlers, HandlerSources } from '../handlers';
+import { Handlers } from '../handlers';
 import { historyQuery } from '../historyQuery';
+import { HandlerSources } from '../HandlerSources';
 
 /** Handlers for stage runs and their tasks. */
 export function runHandlers({ engine, store }: HandlerSources): Handlers {

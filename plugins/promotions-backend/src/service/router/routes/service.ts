@@ -6,8 +6,9 @@ import {
 import { operations } from '@promotions/backstage-plugin-promotions-common/internal';
 import { Router } from 'express';
 import { DocumentValidator } from '../../validation/DocumentValidator';
-import { Handlers, HandlerSources } from '../handlers';
-import { expressPath } from '../route';
+import { Handlers } from '../handlers';
+import { HandlerSources } from '../HandlerSources';
+import { expressPath } from '../expressPath';
 
 export function serviceHandlers({ baseUrl }: HandlerSources): Handlers {
   // Generated on the first request, because that is slow and rarely needed.

@@ -1,6 +1,7 @@
 import { withFreightIds } from '../../../engine/queries/resolveFreight';
 import { runCanaryAction } from '../../../integrations/canaries/runCanaryAction';
-import { DEFAULT_PAGE_SIZE, Handlers, HandlerSources } from '../handlers';
+import { DEFAULT_PAGE_SIZE, Handlers } from '../handlers';
+import { HandlerSources } from '../HandlerSources';
 
 /** Handlers for a stage's holds, canaries and conditions. */
 export function stageHandlers({

@@ -3,7 +3,8 @@ import {
   listTemplates,
   previewRollout,
 } from '../../../catalog/templates/reports';
-import { Created, Handlers, HandlerSources } from '../handlers';
+import { Created, Handlers } from '../handlers';
+import { HandlerSources } from '../HandlerSources';
 
 /** Handlers for administering pipeline templates. */
 export function templateHandlers({ templates }: HandlerSources): Handlers {

@@ -4,8 +4,9 @@ import { createTestApi } from '@promotions/testkit/api';
 import { describeAnyDatabase } from '@promotions/testkit/databases';
 import { linearPipeline } from '@promotions/testkit/engine';
 import { moveFreight, recordEvidence } from '../../../planner/pass/state/stays';
-import { changePipeline, EngineSnapshot } from '../../../engine/changePipeline';
+import { changePipeline } from '../../../engine/changePipeline';
 import { OutboxRecorder } from '../../../integrations/outbox/__testUtils__/OutboxRecorder';
+import { EngineSnapshot } from '../../../engine/administration/rules';
 
 const HOUR = 3_600_000;
 

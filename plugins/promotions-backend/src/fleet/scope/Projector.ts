@@ -2,7 +2,7 @@ import { ServiceUnavailableError } from '@backstage/errors';
 import { KeyedBatcher } from '../../lib/KeyedBatcher';
 
 /** Updates derived data in rounds that concurrent readers share. */
-export class CatchUp {
+export class Projector {
   readonly #rounds = new KeyedBatcher(() => this.#run());
   #busySince?: number;
   #stopped = false;

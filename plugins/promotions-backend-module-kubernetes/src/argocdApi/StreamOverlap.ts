@@ -2,7 +2,7 @@ import { keyOf, ObjectName } from '../watch/ObjectIndex';
 import { ApplicationEvent } from './ArgoCdClient';
 
 /** Orders the events of overlapping streams, and tracks which Applications have arrived. */
-export class CatchUp {
+export class StreamOverlap {
   /** The latest version of each Application since the catch-up began. */
   readonly #versions = new Map<string, number>();
   #pending = new Map<string, ObjectName>();

@@ -1,12 +1,12 @@
-import { CatchUp } from './CatchUp';
+import { Projector } from './Projector';
 
-describe('CatchUp', () => {
+describe('Projector', () => {
   beforeEach(() => jest.useFakeTimers());
   afterEach(() => jest.useRealTimers());
 
   function setUp() {
     const ends: Array<() => void> = [];
-    const work = new CatchUp(async function* round() {
+    const work = new Projector(async function* round() {
       yield await new Promise<void>(resolve => ends.push(resolve));
     });
     return { work, ends };
