@@ -11,7 +11,7 @@ function countErrors(code) {
   const { overrides } = createRequire(import.meta.url)(
     join(root, 'plugins/promotions-common/.eslintrc.js'),
   );
-  const { rules } = overrides.find(it => /pass\/rollback/.test(it.files));
+  const { rules } = overrides.find(it => /views,findings,rules/.test(it.files));
   const parserOptions = { ecmaVersion: 2022, sourceType: 'module' };
   return new Linter().verify(code, { parserOptions, rules }).length;
 }

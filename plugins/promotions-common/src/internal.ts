@@ -1008,3 +1008,7 @@ export { dateIn, daysOfMonth } from './windows/month';
 export { type Span, openSpans } from './windows/spans';
 export { windowWarnings } from './windows/warnings';
 export { conditionFields } from './model/condition';
+
+// The backend's declarations infer these types.
+export type { StepWrite } from './execution/steps';
+export type { ApprovalStep, AutoPromotion, MandatoryGate } from './model';
