@@ -30,6 +30,7 @@ module.exports = layeredConfig(__dirname, {
                 group: [
                   'node:*',
                   'knex',
+                  'ulid',
                   '@backstage/backend-*',
                   '@promotions/*-node',
                   '@promotions/*-node/*',

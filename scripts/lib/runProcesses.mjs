@@ -22,6 +22,8 @@ export function runProcesses(processes, environment) {
     cwd,
     env: { ...environment, ...env },
   }));
+  // A second Ctrl-C ends this process at once, and with it the others.
+  process.once('SIGINT', () => process.once('SIGINT', () => process.exit(1)));
   const { result } = concurrently(commands, {
     prefix: '{name} |',
     padPrefix: true,

@@ -316,6 +316,29 @@ describe.each(PERMISSIONS)('with permissions %s', permissions => {
       },
     );
 
+    it('is not refused because production owns all of another repository, which it has not used yet', async () => {
+      await company.restart(({ environments }) => {
+        const url = new URL(
+          '/payments',
+          environments[1].owns.repositories[0].url,
+        ).href;
+        environments[1].owns.repositories = [{ url }];
+      });
+      await declare({
+        name: 'qa',
+        promotion: { kustomize: { path: 'orders/ap' } },
+      });
+
+      const { decision } = await company.backend
+        .as('olga')
+        .createPromotion('orders', {
+          stage: 'qa',
+          freight: '1.1.0',
+          dryRun: true,
+        });
+      expect(decision.verdict).toBe('Eligible');
+    });
+
     it("is refused production's file, even if no environment owns it", async () => {
       await company.restart(({ environments }) => {
         environments[1].owns.repositories = [];

@@ -32,6 +32,11 @@ spec:
       promotion: { source: { repository: '${source}', branch: main } }
     - name: live
       gates: [{ name: review, approval: { count: 1 } }]
+    - name: late
+      promotion:
+        steps:
+          - { uses: wait, with: { duration: 1s } }
+          - { uses: git-clone, with: { url: '${source}', fromFreight: true } }
 `;
 
 let source: BareRemote;
@@ -193,4 +198,15 @@ it('needs a new approval for the head, and renders the commit that was approved'
   await expect(backend.client.createPromotion('shop', head)).rejects.toThrow(
     'Waiting for 1 approval',
   );
+});
+
+it('reads the head, although a step that a preview cannot run precedes the clone', async () => {
+  const commit = await changeChart('sixth');
+  const { promotion } = await backend.client.createPromotion('shop', {
+    stage: 'late',
+    freight: '3.0.0',
+    sourceHead: true,
+  });
+
+  expect(Object.values(promotion!.sourceCommits!)).toEqual([commit]);
 });

@@ -8,11 +8,8 @@ export const VERSION_TEXT = commit ? `${version} (commit ${commit})` : version;
 /**
  * Returns a warning unless the backend has everything that this command line
  * uses, which holds for the same major and at least the same minor version.
- *
- * @param reported - null for 0.1.0, which does not report its version
  */
-export function versionWarning(reported: string | null): string | undefined {
-  const backend = reported ?? '0.1.0';
+export function versionWarning(backend: string): string | undefined {
   const [major, minor] = version.split('.').map(Number);
   const [backendMajor, backendMinor] = backend.split('.').map(Number);
   return backendMajor === major && backendMinor >= minor

@@ -21,6 +21,10 @@ const STALE = [
     'expected_freight_id',
     "phase = 'Succeeded' and freight_id = expected_freight_id",
   ],
+  ...['promotion_steps', 'task_steps'].flatMap(table => [
+    [table, 'waiting_for', 'finished_at is not null'],
+    [table, 'waiting_since', 'finished_at is not null'],
+  ]),
   ['desired_states', 'outage', 'error is null'],
   ['subscriptions', 'failing_since', 'error is null'],
   ['subscriptions', 'outage', 'error is null'],
@@ -41,23 +45,56 @@ exports.up = async function up(knex) {
       .whereRaw(`(${condition})`)
       .update({ [column]: null });
   }
-  // The first release recorded a task's push only in the step's output.
-  const pushes = await knex('task_steps')
-    .where({ uses: 'git-push', state: 'Succeeded' })
-    .whereNull('left_outside')
-    .whereNotNull('output')
-    .distinct()
-    .pluck('output');
-  for (const output of pushes) {
-    const { pushed, commit: revision, branch } = JSON.parse(output);
-    if (pushed) {
-      await knex('task_steps')
-        .where({ uses: 'git-push', output })
-        .whereNull('left_outside')
-        .update({ left_outside: JSON.stringify([{ revision, branch }]) });
-    }
-  }
+  await addRevisionsOfTasks(knex);
+  await addRevisionsOfArchive(knex);
 };
+
+/**
+ * The first release recorded a push only in the step's output.
+ *
+ * @param {import('knex').Knex} knex
+ */
+async function addRevisionsOfTasks(knex) {
+  const pushed = knex.client.config.client.includes('pg')
+    ? `json_build_array(json_build_object(
+        'revision', output::json ->> 'commit', 'branch', output::json ->> 'branch'
+      ))::text`
+    : `json_array(json_object(
+        'revision', json_extract(output, '$.commit'), 'branch', json_extract(output, '$.branch')
+      ))`;
+  await knex.raw(
+    `update task_steps set left_outside = ${pushed}
+      where uses = 'git-push' and left_outside is null and output like '%"pushed":true%'`,
+  );
+}
+
+/**
+ * The same for archived promotions and runs, whose steps are JSON.
+ *
+ * @param {import('knex').Knex} knex
+ */
+async function addRevisionsOfArchive(knex) {
+  const keys = await knex('archive')
+    .where('record', 'like', '%"pushed":true%')
+    .whereNot('record', 'like', '%"left":%')
+    .select('pipeline_id', 'kind', 'id');
+  for (const key of keys) {
+    const { record } = await knex('archive').where(key).first('record');
+    const repaired = JSON.parse(record, (_name, step) =>
+      step?.uses === 'git-push' && step.output?.pushed
+        ? {
+            ...step,
+            left: [
+              { revision: step.output.commit, branch: step.output.branch },
+            ],
+          }
+        : step,
+    );
+    await knex('archive')
+      .where(key)
+      .update({ record: JSON.stringify(repaired) });
+  }
+}
 
 /** The cleared values had no meaning, so there is nothing to restore. */
 exports.down = async function down() {};

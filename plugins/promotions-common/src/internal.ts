@@ -430,7 +430,12 @@ export {
   withCause,
   withoutBackticks,
 } from './lib/sentences';
-export { didYouMean, formatCodeList, suggest } from './lib/suggest';
+export {
+  didYouMean,
+  editDistance,
+  formatCodeList,
+  suggest,
+} from './lib/suggest';
 export {
   compareInstants,
   compareText,

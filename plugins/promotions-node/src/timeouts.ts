@@ -8,8 +8,6 @@ export function abortable<T>(
   work: Promise<T>,
   signal: AbortSignal,
 ): Promise<T> {
-  // If the signal is already aborted, nothing else handles a later failure.
-  work.catch(() => {});
   return pTimeout(work, { milliseconds: Infinity, signal });
 }
 

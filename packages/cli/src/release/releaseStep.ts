@@ -108,7 +108,8 @@ function chooseForOpenPromotion(
   if (options.force && isHeldByUpstream(open)) {
     return { kind: 'confirm', promotionId };
   }
-  if (pending && mayRenew(situation, pending)) {
+  // Only the backend knows whether the head is still the commit of the open promotion.
+  if (options.sourceHead || (pending && mayRenew(situation, pending))) {
     return { kind: 'resubmit' };
   }
   if (pending && wouldOnlyWait(situation, pending)) {

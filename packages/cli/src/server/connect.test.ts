@@ -76,7 +76,7 @@ describe('the version of the backend', () => {
   });
 
   it.each([
-    ['0.1.0', {}],
+    ['0.9.0', { 'X-Promotions-Version': '0.9.0' }],
     [`${major + 1}.0.0`, { 'X-Promotions-Version': `${major + 1}.0.0` }],
   ])('is named if it is %s', async (other, headers) => {
     expect(await outputWith(headers)).toContain(

@@ -49,10 +49,11 @@ export function createFetch(io: Io, token: string | undefined): typeof fetch {
     const body = parseJson(
       token && !ok ? text.replaceAll(token, '[token]') : text,
     );
-    // Other responses can come from a gateway or from Backstage's authentication.
-    if (!isVersionChecked && body && (ok || status === 400 || status === 404)) {
+    // A response without the header comes from a gateway or from Backstage's authentication.
+    const reported = response.headers.get(VERSION_HEADER);
+    if (!isVersionChecked && reported) {
       isVersionChecked = true;
-      const warning = versionWarning(response.headers.get(VERSION_HEADER));
+      const warning = versionWarning(reported);
       if (warning) {
         print(io.stderr, warning);
       }

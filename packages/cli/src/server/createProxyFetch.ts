@@ -9,8 +9,6 @@ export function createProxyFetch(options: {
 }): typeof fetch {
   // Empty values keep the agent from reading `process.env`.
   const dispatcher = new EnvHttpProxyAgent({
-    // Without a tunnel, the proxy would forward a plain HTTP request itself.
-    proxyTunnel: true,
     httpProxy: proxyUrl(options.httpProxy),
     httpsProxy: proxyUrl(options.httpsProxy),
     noProxy: options.noProxy ?? '',

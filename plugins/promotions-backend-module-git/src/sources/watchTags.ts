@@ -36,7 +36,7 @@ const MAX_FILTERED_TAGS = 200;
 // State of the last poll. Valid only for the same configuration.
 const cursorSchema = z.object({
   watched: z.string(),
-  /** The highest version. Only in cursors written by older releases. */
+  /** The highest version. Only in a stored cursor without `tags`. */
   version: z.string().optional(),
   /** Every matching tag, with its abbreviated commit hash. */
   tags: z.record(z.string(), z.string()).optional(),

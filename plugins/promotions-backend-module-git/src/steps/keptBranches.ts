@@ -51,7 +51,7 @@ async function hasKeptWork(
   if (
     request.sourceBranch === context.config.sourceBranch ||
     !hasSameDestination(request, context) ||
-    // Without the marker, which 1.3 did not write, the commits' origin is unknown.
+    // Without the marker, the commits' origin is unknown.
     findMarkedCommit(request.body) === undefined
   ) {
     return false;

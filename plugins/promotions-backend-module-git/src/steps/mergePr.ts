@@ -174,7 +174,13 @@ async function poll(
   const { targetBranch: branch } = request;
   const lease = await leaseBranch(context, { url: access.url, branch });
   // A block can begin during the seconds of that wait. The next attempt reports it.
-  if (!lease || (await isMergeBlocked(context))) {
+  const isBlocked =
+    !lease ||
+    (await isMergeBlocked(context).catch(async error => {
+      await lease.release();
+      throw error;
+    }));
+  if (isBlocked) {
     await lease?.release();
     const unchanged = {
       ...context.lastOutput,

@@ -268,7 +268,8 @@ describeSqlite('PipelineCatalog', databases => {
       marked: 'Café',
       utf16: 'Café',
       unmarked16: expect.objectContaining({
-        message: 'The file is not valid UTF-8. Save it as UTF-8.',
+        message:
+          'The file is not valid UTF-8. Save it as UTF-8, and type this character again.',
       }),
       bigendian: 'Café',
       windows: {
@@ -276,7 +277,8 @@ describeSqlite('PipelineCatalog', databases => {
         line: 4,
         column: 32,
         excerpt: expect.stringContaining('title: Caf'),
-        message: 'The file is not valid UTF-8. Save it as UTF-8.',
+        message:
+          'The file is not valid UTF-8. Save it as UTF-8, and type this character again.',
       },
     });
   });

@@ -3,7 +3,7 @@ import { Approval, Wait } from '../model';
 import { describeRejections } from '../rules/gates/approval/message';
 import { APPROVAL_OBSTACLES } from '../rules/gates/approval/obstacle';
 
-/** `since` is known only in the pass in which it begins. */
+/** In a pass, `since` is the time of that pass. Otherwise it is unknown. */
 export type DatedWait = Wait & { since?: string };
 
 /** An approval that was rejected, or that too few users can give. */

@@ -72,7 +72,7 @@ export function formatValue(text: string): string {
 /** Longer words are not compared, to bound the cost. */
 const MAX_LENGTH = 64;
 
-function editDistance(a: string, b: string): number {
+export function editDistance(a: string, b: string): number {
   if (a.length > MAX_LENGTH || b.length > MAX_LENGTH) {
     return a === b ? 0 : Infinity;
   }

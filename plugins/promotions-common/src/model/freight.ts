@@ -166,9 +166,7 @@ export const freightFields = {
   colorIndex: z
     .number()
     .optional()
-    .describe(
-      'Index of the color that identifies the freight on pages. Absent for freight created by earlier releases.',
-    ),
+    .describe('Index of the color that identifies the freight on pages.'),
   withdrawn: z
     .object({
       at: timestamp,

@@ -3,7 +3,7 @@ import { migrationsDirectory } from './migrate';
 import { downTo, insertRows } from '../__testUtils__/migrations';
 
 describeEachDatabase('the migration of stale columns', databases => {
-  it('clears only the columns that no longer apply', async () => {
+  it('clears only the columns that no longer apply, and adds the revisions of pushes', async () => {
     const { knex } = await databases.createEmpty();
     const config = { directory: migrationsDirectory() };
     await knex.migrate.up(config);
@@ -16,9 +16,24 @@ describeEachDatabase('the migration of stale columns', databases => {
       down_since: 2,
       unhealthy_since: 1,
     });
+    const push = {
+      uses: 'git-push',
+      output: { commit: 'c1', branch: 'main', pushed: true },
+    };
+    const left = [{ revision: 'c1', branch: 'main' }];
+    await knex('archive').insert({
+      id: 'A1',
+      pipeline_id: 'L1',
+      kind: 'promotion',
+      at: 1,
+      record: JSON.stringify({ steps: [push] }),
+    });
 
     await knex.migrate.latest(config);
 
+    expect(JSON.parse((await knex('archive').first()).record)).toEqual({
+      steps: [{ ...push, left }],
+    });
     expect(await knex('promotions').distinct().pluck('request')).toEqual([
       null,
     ]);

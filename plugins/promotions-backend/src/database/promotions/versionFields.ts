@@ -30,7 +30,7 @@ export interface WrittenField extends VersionField {
   declaredKey?: string[];
   /** For a whole file, its hash before the promotion. */
   replacedHash?: string;
-  /** The value before the push, or empty. Absent in records of 1.0.0. */
+  /** The value before the push, or empty. Absent if it is unknown. */
   replaced?: string;
 }
 

@@ -118,11 +118,8 @@ export function toStep(row: StepColumns): StepRecord {
     startedAt: toOptionalIso(row.started_at),
     finishedAt: toOptionalIso(row.finished_at),
     message: optional(row.message),
-    // A 1.0.0 replica ends a step without clearing its wait.
-    ...(row.finished_at === null && {
-      waitingFor: optional(row.waiting_for),
-      waitingSince: toOptionalIso(row.waiting_since),
-    }),
+    waitingFor: optional(row.waiting_for),
+    waitingSince: toOptionalIso(row.waiting_since),
     resumedAt: toOptionalIso(row.resumed_at),
     windowWaitMs: Number(row.window_wait_ms) || undefined,
     errorCode: optional(row.error_code),

@@ -28,7 +28,7 @@ export interface SubscriptionState {
   outage?: string;
   /** Explains why none of the available versions match. */
   message?: string;
-  /** Oldest first. Without it, the origin's versions show what has been seen. */
+  /** Oldest first. */
   tracked?: TrackedArtifact[];
   excluded?: Array<Required<Exclusion>>;
   /**

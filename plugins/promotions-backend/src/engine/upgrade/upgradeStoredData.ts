@@ -10,6 +10,7 @@ import { addMissingFingerprints } from '../../database/identity/FingerprintStore
 import { listPipelinesWithUnboundTasks } from '../../database/stageRuns/taskAuthorizations';
 import { migrateSnapshot } from './migrateSnapshot';
 import { PipelineAccess } from '../PipelineAccess';
+import { trackArtifacts } from './trackArtifacts';
 
 /** The row of `data_upgrades`. Rename it to run the step again in a new release. */
 const UPGRADE = { name: 'derived-data' };
@@ -23,6 +24,7 @@ const PARTS: Record<string, (access: PipelineAccess) => Promise<unknown>> = {
   'order the versions': ({ store }) => store.database.single(backfillSortKeys),
   'index the versions': ({ store }) =>
     repeat(() => store.database.write(addMissingTerms)),
+  'track the artifacts': ({ store }) => trackArtifacts(store),
   'identify the pipelines': ({ store }) =>
     repeat(() => store.database.write(addMissingFingerprints)),
   'bind the approvals to their plans': bindApprovals,

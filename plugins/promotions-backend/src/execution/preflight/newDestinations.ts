@@ -3,6 +3,7 @@ import {
   Stage,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
+  editDistance,
   formatList,
   matchingStages,
   repositoryKey,
@@ -80,7 +81,7 @@ export function listUnownedDestinations(
     );
   const repositories = [...placesOf.values()].flat().map(it => it.repository);
   const isConfirmed = (pattern: string) =>
-    isNamedByGrant(pattern) || coversAny(pattern, repositories);
+    isNamedByGrant(pattern) || coversAnyRepository(pattern, repositories);
   // Any editor can put a stage into `staging`, by setting `environment` or by
   // naming one of its resources. So that counts only if it is strict enough.
   const stricter = environments
@@ -96,7 +97,7 @@ export function listUnownedDestinations(
     )?.name;
     const suspects = stricter.flatMap(({ name, owns }) =>
       owns.repositories
-        .filter(it => mayCoverPlace(it, place) && !isConfirmed(it.url))
+        .filter(it => mayBeMeantFor(it, place) && !isConfirmed(it.url))
         .map(it => ({ environment: name, url: it.url })),
     );
     // The push itself is refused if another environment owns a file.
@@ -124,17 +125,31 @@ export function listUnownedDestinations(
   });
 }
 
-function mayCoverPlace(
+/** Names that differ by more edits belong to different repositories. */
+const MAX_TYPO_DISTANCE = 2;
+
+/**
+ * Whether the entry would own the place if its URL were that of the place. An entry
+ * without `paths` fits every file, so its URL must also resemble the place's.
+ */
+function mayBeMeantFor(
   owned: OwnedRepository,
-  { branch, files }: WrittenPlace,
+  { repository, branch, files }: WrittenPlace,
 ) {
   const paths = files.flatMap(it => it.candidates);
-  return paths.length > 0
-    ? paths.some(path => mayCoverFile(owned, { branch, path }))
-    : mayCoverFile({ ...owned, paths: undefined }, { branch, path: '' });
+  if (owned.paths && paths.length > 0) {
+    return paths.some(path => mayCoverFile(owned, { branch, path }));
+  }
+  const [a, b] = [owned.url, repository].map(it =>
+    repositoryKey(it).split('/').at(-1)!,
+  );
+  return (
+    editDistance(a, b) <= MAX_TYPO_DISTANCE &&
+    mayCoverFile({ ...owned, paths: undefined }, { branch, path: '' })
+  );
 }
 
-function coversAny(pattern: string, repositories: string[]): boolean {
+function coversAnyRepository(pattern: string, repositories: string[]): boolean {
   return repositories
     .flatMap(it => urlOf(it) ?? [])
     .some(url => mayCoverRepository(pattern, url));
@@ -160,7 +175,7 @@ export function findUndeclaredOwner(
     pushes.some(it => it.environment === name && hasWritten(it)),
   );
   const used = pushes.map(it => it.repository);
-  const suspect = suspects.find(it => !coversAny(it.url, used));
+  const suspect = suspects.find(it => !coversAnyRepository(it.url, used));
   return beside
     ? { beside }
     : { beside: suspect?.environment, suspectUrl: suspect?.url };
@@ -215,7 +230,7 @@ export function describeUnowned(
           `the folder or branch that it writes, as in \`${formatInline(example)}\`,`,
         ];
   const typo = suspectUrl
-    ? ` ${beside} also owns ${suspectUrl}, which no grant names and no promotion has used. If that URL is a typo, correct it instead.`
+    ? ` ${beside} also owns ${suspectUrl}, which no grant names and no stage's latest promotion has used. If that URL is a typo, correct it instead.`
     : '';
   return `${name} would write ${place} in ${url} for the first time, outside every environment, so the rules of ${beside} would not apply. Ask an administrator to add ${entry} to \`owns.repositories\` of the environment that it is part of, in \`promotions.environments\`.${typo}`;
 }

@@ -6,6 +6,7 @@ import {
   Stage,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
+  isSourceClone,
   GIT_STEP,
   decideTogether,
   toGoal,
@@ -93,29 +94,33 @@ export class Previewer {
   /**
    * Returns the commits that the sources of the stage have now. See `Promotion.sourceCommits`.
    *
-   * @throws ConflictError if the steps do not get as far as cloning a source
+   * @throws ConflictError if a source cannot be cloned
    */
   async readSourceHeads(
     pipelineId: string,
     request: PreviewRequest,
     actor: Actor,
   ): Promise<Record<string, string>> {
+    const { now } = this.options;
     const { preview, seen } = await this.#runRequest(
       pipelineId,
       request,
-      snapshot => this.#plan(snapshot, request, actor, { ignoresOpen: true }),
+      snapshot =>
+        onlySourceClones(
+          this.#plan(snapshot, request, actor, { ignoresOpen: true }),
+          now(),
+        ),
     );
-    const heads = seen.steps.flatMap(({ uses, output }) =>
-      uses === GIT_STEP.clone && output?.source
-        ? [[String(output.source), String(output.commit)]]
-        : [],
-    );
-    if (heads.length === 0 && preview.message) {
+    if (preview.message) {
       throw new ConflictError(
-        'Cannot read the head of the source. The preview of the promotion shows the cause.',
+        `Cannot read the head of the source. ${preview.message}`,
       );
     }
-    return Object.fromEntries(heads);
+    return Object.fromEntries(
+      seen.steps.flatMap(({ output }) =>
+        output?.source ? [[output.source, output.commit]] : [],
+      ),
+    );
   }
 
   #runRequest(
@@ -289,6 +294,19 @@ function toWork(options: Omit<Parameters<typeof newPromotion>[0], 'id'>): Work {
     ...planned,
     promotion: { ...promotion, phase: 'Running', startedAt },
   });
+}
+
+/** Skips the other steps, which may be slow, or end a preview before it reaches a clone. */
+function onlySourceClones(work: Work, now: Date): Work {
+  return {
+    ...work,
+    steps: work.steps.map(step =>
+      step.uses === GIT_STEP.clone &&
+      isSourceClone(step.id, definitionOf(work, step.index).with)
+        ? step
+        : endStep(step, 'Skipped', 'Clones no source.', now),
+    ),
+  };
 }
 
 /**

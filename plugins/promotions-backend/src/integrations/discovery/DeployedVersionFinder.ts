@@ -19,13 +19,12 @@ import { meetsCriteria } from './criteria';
 import {
   DiscoveringPipeline,
   DiscoveryContext,
-  lastListing,
   listSubscription,
 } from './pollSubscription';
 import { readStates } from './readStates';
 import { withSourceCommits } from './sourceCommits';
 import { discoveredDraft } from './subscriptions';
-import { identity, track } from './tracking';
+import { lastListing, identity, track } from '../../engine/tracking';
 
 type ReportedPipeline = DiscoveringPipeline & Pick<PipelineSnapshot, 'targets'>;
 

@@ -10,7 +10,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/internal';
 import { withBuiltFrom } from './sourceCommits';
 import { PollResult } from './pollSubscription';
-import { identity, offeredLike } from './tracking';
+import { identity, offeredLike } from '../../engine/tracking';
 
 /** Maximum number of combinations evaluated for one new artifact. */
 const MAX_PER_SEARCH = 2_000;

@@ -10,7 +10,7 @@ import { DiscoveryContext, listSubscription } from './pollSubscription';
 import { TIMEOUT_MS } from './queryRegistry';
 import { readStates } from './readStates';
 import { withSourceCommits } from './sourceCommits';
-import { offeredLike } from './tracking';
+import { offeredLike } from '../../engine/tracking';
 
 const MAX_CHOICES = 50;
 

@@ -7,7 +7,7 @@ import {
   readVersion,
 } from '@promotions/backstage-plugin-promotions-common/internal';
 import { TrackedArtifact } from '../../database/Store';
-import { identity } from './tracking';
+import { identity } from '../../engine/tracking';
 
 const MAX_NAMED = 5;
 

@@ -13,12 +13,11 @@ import { changeFreight } from '../../planner/pass/state/freight';
 import {
   DiscoveringPipeline,
   DiscoveryContext,
-  lastListing,
   PollResult,
   TrackingState,
 } from './pollSubscription';
 import { lookUpTag } from './queryRegistry';
-import { identity, isSameLine } from './tracking';
+import { lastListing, identity, isSameLine } from '../../engine/tracking';
 
 /** Number of an origin's newest versions that are looked up in a new registry. */
 const MAX_MOVED_VERSIONS = 100;

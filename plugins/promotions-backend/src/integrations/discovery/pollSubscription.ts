@@ -25,7 +25,13 @@ import { createAttribution } from '../attribution/createAttribution';
 import { masking } from '../sources/masking';
 import { QueryContext } from '../sources/querySource';
 import { listingNotes } from './listingNotes';
-import { identity, isSameLine, newestOffered, track } from './tracking';
+import {
+  lastListing,
+  identity,
+  isSameLine,
+  newestOffered,
+  track,
+} from '../../engine/tracking';
 import { PipelineAccess } from '../../engine/PipelineAccess';
 
 export type DiscoveringPipeline = Pick<
@@ -278,11 +284,6 @@ function applyDiscovery(
         : []),
     ],
   };
-}
-
-/** Oldest first. */
-export function lastListing({ artifacts }: SubscriptionState): Artifact[] {
-  return Array.isArray(artifacts) ? [...artifacts].reverse() : [];
 }
 
 function isRoutine(

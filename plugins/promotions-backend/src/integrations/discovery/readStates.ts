@@ -1,12 +1,8 @@
 import { Origin } from '@promotions/backstage-plugin-promotions-common';
-import {
-  fingerprint,
-  MAX_TRACKED_ARTIFACTS,
-} from '@promotions/backstage-plugin-promotions-common/internal';
+import { fingerprint } from '@promotions/backstage-plugin-promotions-common/internal';
 import { isDeepStrictEqual } from 'node:util';
 import { Store, SubscriptionState } from '../../database/Store';
-import { lastListing, TrackingState } from './pollSubscription';
-import { track } from './tracking';
+import { TrackingState } from './pollSubscription';
 
 type Definition = SubscriptionState['definition'];
 
@@ -21,36 +17,14 @@ export async function readStates(
     configHash: fingerprint(config ?? null),
   }));
   const stored = await store.readSubscriptions(pipelineId);
-  const states = assignStates(
+  return assignStates(
     definitions,
     stored.filter(state => state.origin === origin),
   ).map((state, index) => ({
-    ...(state ?? { pipelineId, origin, artifacts: [], tracked: [] }),
+    ...(state ?? { pipelineId, origin, artifacts: [] }),
+    tracked: state?.tracked ?? [],
     index,
     definition: definitions[index],
-  }));
-  // A state without tracked artifacts takes them from the origin's freight, which
-  // lists its artifacts in the order of the subscriptions.
-  const freight = states.every(({ tracked }) => tracked)
-    ? []
-    : (
-        await store.listFreight(pipelineId, {
-          origin,
-          limit: MAX_TRACKED_ARTIFACTS,
-        })
-      ).items
-        .filter(({ createdBy }) => createdBy === `origin:${origin}`)
-        .reverse();
-  return states.map(state => ({
-    ...state,
-    tracked:
-      state.tracked ??
-      track([], {
-        artifacts: [
-          ...freight.flatMap(({ artifacts }) => artifacts[state.index] ?? []),
-          ...lastListing(state),
-        ],
-      }),
   }));
 }
 

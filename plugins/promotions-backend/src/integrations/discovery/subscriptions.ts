@@ -23,7 +23,7 @@ import {
   pollSubscription,
 } from './pollSubscription';
 import { readStates } from './readStates';
-import { identity } from './tracking';
+import { identity } from '../../engine/tracking';
 import { changedArtifacts, markWithdrawals } from './withdrawals';
 
 export type { DiscoveryContext };

@@ -7,6 +7,7 @@ import { suggestRollback } from '../../planner/pass/rollback/suggestRollback';
 import { readSnapshot } from '../../engine/changePipeline';
 import { readDiscoveryNotes } from '../../engine/queries/discoveryNotes';
 import { chart, image, SECRET, setUp } from './__testUtils__/setUp';
+import { trackArtifacts } from '../../engine/upgrade/trackArtifacts';
 
 const listing = (...tags: string[]) => ({
   images: { artifacts: tags.map(tag => image(tag)) },
@@ -71,6 +72,7 @@ describeAnyDatabase('a source that reports withdrawals', databases => {
     await poll(listing('1.2.0'));
     const [state] = await store.readSubscriptions(id);
     await store.saveSubscription({ ...state, tracked: undefined });
+    await trackArtifacts(store);
     await poll(without('1.1.0', '1.2.0'));
     expect(await withdrawn()).toEqual({ '1.1.0': 'Gone.' });
     await poll(listing('1.1.0', '1.2.0'));

@@ -8,7 +8,7 @@ import { appendTimeline } from '../../planner/pass/state/appended';
 import { withWithdrawal } from '../../planner/pass/state/freight';
 import { TrackedArtifact } from '../../database/Store';
 import { withdrawalOf } from '../../engine/withdrawal';
-import { identity } from './tracking';
+import { identity } from '../../engine/tracking';
 
 /** Returns the identities of the artifacts that were withdrawn or restored. */
 export function changedArtifacts(

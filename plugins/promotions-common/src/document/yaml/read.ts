@@ -33,7 +33,8 @@ export function* readYaml(rawText: string, maxBytes: number): Work<ReadYaml> {
   if (undecoded >= 0) {
     const before = text.slice(0, undecoded).split('\n');
     const position = { line: before.length, column: before.at(-1)!.length + 1 };
-    const message = 'The file is not valid UTF-8. Save it as UTF-8.';
+    const message =
+      'The file is not valid UTF-8. Save it as UTF-8, and type this character again.';
     return { documents: [], errors: [{ path: '', ...position, message }] };
   }
   const lines = new LineCounter();

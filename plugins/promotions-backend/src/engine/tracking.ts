@@ -1,8 +1,8 @@
 import { Artifact } from '@promotions/backstage-plugin-promotions-common';
 import { MAX_TRACKED_ARTIFACTS } from '@promotions/backstage-plugin-promotions-common/internal';
 import { Discovery } from '@promotions/backstage-plugin-promotions-node';
-import { freightId } from '../../planner/versions/freightId';
-import { TrackedArtifact } from '../../database/Store';
+import { freightId } from '../planner/versions/freightId';
+import { SubscriptionState, TrackedArtifact } from '../database/Store';
 
 type Listing = Pick<Discovery, 'artifacts' | 'withdrawn' | 'restored'>;
 
@@ -99,4 +99,9 @@ export function isSameLine(a: Artifact, b: Artifact): boolean {
   return (
     a.kind === b.kind && a.name === b.name && repository(a) === repository(b)
   );
+}
+
+/** Oldest first. */
+export function lastListing({ artifacts }: SubscriptionState): Artifact[] {
+  return Array.isArray(artifacts) ? [...artifacts].reverse() : [];
 }
