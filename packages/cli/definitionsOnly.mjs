@@ -23,7 +23,7 @@ const DEFINITION = [
 
 /** The packages that definitions and configuration readers can use. */
 const PACKAGES =
-  /^(@promotions\/|(@backstage\/(catalog-model|config|errors|filter-predicates|types)|jsonc-parser|lru-cache|minimatch|p-limit|zod|semver|toml-eslint-parser|yaml)(\/|$))/;
+  /^(@promotions\/|(@backstage\/(catalog-model|config|errors|filter-predicates|types)|jsonc-parser|lru-cache|minimatch|p-limit|p-timeout|zod|semver|toml-eslint-parser|yaml)(\/|$))/;
 
 export const definitionsOnly = {
   name: 'definitions-only',
