@@ -162,10 +162,18 @@ it('feeds a later stage with the commits of an earlier one, without a loop', asy
   await promote('rendered', 'render', await discovered('source: Begin'));
   await promote('rendered', 'prod', await discovered('manifests: Render'));
 
-  await until(
-    async () =>
-      (await client.getBoard('rendered')).excludedVersions?.length === 2,
-  );
+  // The last commit changes the paths of both origins, and each must exclude it.
+  const last = await github.repo.git('log', '-1', '--format=%H', 'main');
+  await until(async () => {
+    const { excludedVersions = [] } = await client.getBoard('rendered');
+    return ['source', 'manifests'].every(origin =>
+      excludedVersions.some(
+        it =>
+          it.origin === origin &&
+          it.versions.some(name => last.startsWith(name)),
+      ),
+    );
+  });
   expect(await versions()).toHaveLength(2);
 });
 
