@@ -9,6 +9,8 @@ const report = process.env.MUTATION_REPORT ?? '.test-results/mutation';
 export default {
   plugins: [import.meta.resolve('@stryker-mutator/jest-runner')],
   testRunner: 'jest',
+  // Lets Jest require the dependencies that are ES modules.
+  testRunnerNodeArgs: ['--experimental-vm-modules'],
   jest: {
     enableFindRelatedTests: false,
     config: {
@@ -19,6 +21,8 @@ export default {
     },
   },
   coverageAnalysis: 'perTest',
+  // A mutant that runs when its module loads would repeat all tests.
+  ignoreStatic: true,
   concurrency: 1,
   // Generous, so that a busy machine causes no timeouts. Infinite loops are
   // detected by hit counts.
