@@ -44,6 +44,12 @@ const MAIN_PATH = {
   rules: { complexity: ['error', 15] },
 };
 
+/** Tests are not published, so they may use the testkit and the backend's planner in any package. */
+const TESTS = {
+  files: ['*.test.*', '**/__testUtils__/**'],
+  rules: { '@backstage/no-mixed-plugin-imports': 'off' },
+};
+
 /**
  * Adds the project's restricted syntax to each of Backstage's lists. The
  * factory's `restrictedSyntax` option would not do: frontend roles ignore it.
@@ -75,7 +81,10 @@ function packageConfig(packageDir, extraConfig) {
     packageDir,
     config.rules['no-restricted-syntax'],
   );
-  return { ...config, overrides: [...config.overrides, MAIN_PATH, ...serving] };
+  return {
+    ...config,
+    overrides: [...config.overrides, MAIN_PATH, TESTS, ...serving],
+  };
 }
 
 module.exports = { packageConfig, withProjectRules };

@@ -8,6 +8,9 @@ import {
 import { ApplicationState } from '../argocd/state';
 import { markTraffic, SeenWorkload } from '../workloads/pods';
 
+/** The reasons that the state of the Rollouts explains better. */
+const UNFINISHED = [ROLLOUT_PAUSED, 'Suspended', 'Progressing', 'Syncing'];
+
 /** Adds the Rollouts to the state of their Application. Its status stays Argo CD's. */
 export function withCanaries(
   state: ApplicationState,
@@ -35,9 +38,6 @@ export function withCanaries(
     diagnosis: { ...diagnosis, ...(!isAnalyzing && { health }), canaries },
   };
 }
-
-/** The reasons that the state of the Rollouts explains better. */
-const UNFINISHED = [ROLLOUT_PAUSED, 'Suspended', 'Progressing', 'Syncing'];
 
 function withTraffic(workload: SeenWorkload, canaries: Canary[]): SeenWorkload {
   const { kind, name, pods } = workload;
