@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 /** The reports of the private entry points are generated, but not committed. */
-const COMMITTED = /^report(?!-(engine|internal)\.).*\.md$/;
+const COMMITTED = /^report(?!-(internal|pages|planner)\.).*\.md$/;
 
 /** The text of each committed API report, keyed by its path. */
 export function readReports(root) {
