@@ -9,7 +9,7 @@ test('only the reports of public entry points are read', t => {
   const root = fs.mkdtempSync(join(tmpdir(), 'promotions-reports-'));
   t.after(() => fs.rmSync(root, { recursive: true }));
   fs.mkdirSync(join(root, 'plugins/promotions'), { recursive: true });
-  for (const name of ['', '-home', '-engine', '-internal']) {
+  for (const name of ['', '-home', '-pages', '-planner', '-internal']) {
     fs.writeFileSync(
       join(root, `plugins/promotions/report${name}.api.md`),
       name,
