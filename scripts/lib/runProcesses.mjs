@@ -1,5 +1,4 @@
 import { concurrently } from 'concurrently';
-import { spawn } from 'node:child_process';
 import { Writable } from 'node:stream';
 import { stripVTControlCharacters } from 'node:util';
 import { fromRoot } from './root.mjs';
@@ -10,15 +9,27 @@ const withoutColors = new Writable({
     process.stdout.write(stripVTControlCharacters(String(text)), done),
 });
 
+/** Quotes the words for the shell. With `exec`, the shell cannot exit before its command. */
+function toCommand(words) {
+  return process.platform === 'win32'
+    ? words.map(it => `"${it}"`).join(' ')
+    : `exec ${words.map(it => `'${it.replaceAll("'", `'\\''`)}'`).join(' ')}`;
+}
+
 /**
  * Runs processes in parallel, and stops all of them on Ctrl-C or when one exits.
  *
  * @returns the exit code
  */
 export function runProcesses(processes, environment) {
-  const commands = processes.map(({ name, cwd = fromRoot(), env }) => ({
+  const commands = processes.map(({ name, args, cwd = fromRoot(), env }) => ({
     name,
-    command: name,
+    command: toCommand([
+      process.execPath,
+      '--require',
+      fromRoot('scripts/lib/endWithParent.cjs'),
+      ...args,
+    ]),
     cwd,
     env: { ...environment, ...env },
   }));
@@ -30,18 +41,6 @@ export function runProcesses(processes, environment) {
     killOthersOn: ['failure', 'success'],
     killTimeout: 10_000,
     outputStream: process.stdout.isTTY ? process.stdout : withoutColors,
-    // No shell, so that paths need no quotes, and signals reach Node.js.
-    spawn: (name, options) =>
-      spawn(
-        process.execPath,
-        [
-          '--require',
-          fromRoot('scripts/lib/endWithParent.cjs'),
-          ...processes.find(it => it.name === name).args,
-        ],
-        options,
-      ),
-    kill: process.kill,
   });
   return result.then(
     () => 0,
