@@ -34,6 +34,7 @@ function layeredConfig(
     ...config,
     overrides: [
       ...config.overrides,
+      ...overrides,
       {
         files: ['src/**/*.ts', 'src/**/*.tsx'],
         // Tests assemble several layers.
@@ -43,7 +44,6 @@ function layeredConfig(
         },
         rules: { 'import/no-restricted-paths': ['error', { zones }] },
       },
-      ...overrides,
     ],
   };
 }
