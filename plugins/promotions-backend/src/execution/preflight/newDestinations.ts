@@ -125,7 +125,7 @@ export function listUnownedDestinations(
   });
 }
 
-/** Names that differ by more edits belong to different repositories. */
+/** `gitpos` is taken for a typo of `gitops`, and `payments` for another repository. */
 const MAX_TYPO_DISTANCE = 2;
 
 /**

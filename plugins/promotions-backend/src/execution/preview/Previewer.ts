@@ -105,11 +105,7 @@ export class Previewer {
     const { preview, seen } = await this.#runRequest(
       pipelineId,
       request,
-      snapshot =>
-        onlySourceClones(
-          this.#plan(snapshot, request, actor, { ignoresOpen: true }),
-          now(),
-        ),
+      snapshot => toHeadLookup(this.#plan(snapshot, request, actor), now()),
     );
     if (preview.message) {
       throw new ConflictError(
@@ -180,12 +176,7 @@ export class Previewer {
     });
   }
 
-  #plan(
-    snapshot: EngineSnapshot,
-    request: PreviewRequest,
-    actor: Actor,
-    { ignoresOpen = false } = {},
-  ): Work {
+  #plan(snapshot: EngineSnapshot, request: PreviewRequest, actor: Actor): Work {
     const now = this.options.access.now();
     const stage = findStage(snapshot, request.stage);
     const members = findMembers(snapshot, stage, request);
@@ -211,15 +202,14 @@ export class Previewer {
     });
     const { sourceHead } = request;
     // An approver must see the commits of the request, although the head may have moved.
-    const open =
-      sourceHead && !ignoresOpen
-        ? snapshot.promotions.find(
-            it =>
-              !it.finishedAt &&
-              it.stage === stage.name &&
-              it.freight.includes(freight.id),
-          )
-        : undefined;
+    const open = sourceHead
+      ? snapshot.promotions.find(
+          it =>
+            !it.finishedAt &&
+            it.stage === stage.name &&
+            it.freight.includes(freight.id),
+        )
+      : undefined;
     const sourceCommits = open?.sourceCommits;
     return {
       ...work,
@@ -296,10 +286,14 @@ function toWork(options: Omit<Parameters<typeof newPromotion>[0], 'id'>): Work {
   });
 }
 
-/** Skips the other steps, which may be slow, or end a preview before it reaches a clone. */
-function onlySourceClones(work: Work, now: Date): Work {
+/**
+ * Returns work that only clones the present heads, whichever commits an open request has.
+ * The other steps may be slow, or end a preview before it reaches a clone.
+ */
+function toHeadLookup(work: Work, now: Date): Work {
   return {
     ...work,
+    promotion: { ...work.promotion!, sourceCommits: undefined },
     steps: work.steps.map(step =>
       step.uses === GIT_STEP.clone &&
       isSourceClone(step.id, definitionOf(work, step.index).with)
