@@ -169,6 +169,7 @@ nav:
   - Contributing:
       - contributing/code-layout.md
       - contributing/add-a-fact.md
+      - contributing/add-a-requirement.md
       - contributing/testing.md
       - contributing/releasing.md
       - contributing/assumptions.md

@@ -105,7 +105,10 @@ export {
   type DependencyGate,
   type ExpressionGate,
   type Gate,
+  type gateFields,
+  type GateOf,
   type GateScope,
+  type RequirementKind,
   type LockGate,
   type NoUpstreamFailureGate,
   type TimeWindow,
@@ -118,7 +121,6 @@ export {
   type Decision,
   type MemberDecision,
   type Requirement,
-  type RequirementKind,
   type RequirementStatus,
   type Verdict,
 } from './model/decision';
@@ -368,7 +370,6 @@ export {
   type decisionFields,
   type memberDecisionFields,
   type requirementFields,
-  type requirementKindSchema,
   type requirementStatusSchema,
   type verdictSchema,
 } from './model/decision';

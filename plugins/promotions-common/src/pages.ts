@@ -161,3 +161,4 @@ export { evaluateWindows } from './windows/evaluateWindows';
 export { dateIn } from './windows/month';
 export { scheduleProblem } from './windows/problems';
 export { windowWarnings } from './windows/warnings';
+export { REQUIREMENT_TRAITS } from './model/gates';

@@ -1,7 +1,6 @@
 import { z } from 'zod';
-import * as gates from './gateSchemas';
 import { Fields, flag, json, Schema, text, texts, timestamp } from './fields';
-import { Gate, TimeWindow } from './gates';
+import { Gate, gateSchema, timeWindowSchema } from './gates';
 
 /** @public */
 export const ruleScopeFields = {
@@ -47,8 +46,6 @@ const warnings = z
   .describe(
     'Possible mistakes, such as a name that matches nothing. Only returned by the operations that list, create and replace rules.',
   );
-
-export const gateSchema: Schema<Gate> = gates.gateSchema;
 
 /** The kinds of failure that a policy can roll back on. */
 export const ROLLBACK_TRIGGERS = [
@@ -138,8 +135,6 @@ export type Policy = Fields<typeof policyFields>;
 
 export const policySchema: Schema<Policy> = z.object(policyFields);
 
-const timeWindow: Schema<TimeWindow> = gates.timeWindowSchema;
-
 /** @public */
 export const freezeSelectionFields = {
   entityRefs: z.array(text).optional(),
@@ -177,7 +172,7 @@ export const freezeFields = {
   reason: text,
   ...ruleScopeFields,
   selection: selection.optional(),
-  windows: z.array(timeWindow),
+  windows: z.array(timeWindowSchema),
   warnings,
   ...auditFields,
 };

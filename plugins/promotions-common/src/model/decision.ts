@@ -7,6 +7,7 @@ import {
   planChangeSchema,
 } from './clearance';
 import { Fields, jsonObject, Schema, text, timestamp } from './fields';
+import { requirementKindSchema } from './gates';
 
 /** @public */
 export const requirementStatusSchema = z.enum([
@@ -19,32 +20,6 @@ export const requirementStatusSchema = z.enum([
 
 /** @public */
 export type RequirementStatus = z.infer<typeof requirementStatusSchema>;
-
-/**
- * The requirement of a gate has the kind of that gate.
- *
- * @public
- */
-export const requirementKindSchema = z.enum([
-  'origin',
-  'rejected',
-  'upstream',
-  'soak',
-  'freeze',
-  'condition',
-  'expression',
-  'approval',
-  'window',
-  'wait',
-  'lock',
-  'dependency',
-  'check',
-  'noUpstreamFailure',
-  'verifiedIn',
-]);
-
-/** @public */
-export type RequirementKind = z.infer<typeof requirementKindSchema>;
 
 const planChanges = z.array(planChangeSchema);
 

@@ -1,74 +1,5 @@
-/**
- * A requirement that a pipeline document or a policy adds to a stage. Durations
- * are in milliseconds.
- *
- * @public
- */
-export type Gate =
-  | ConditionGate
-  | ExpressionGate
-  | ApprovalGate
-  | WindowGate
-  | WaitGate
-  | LockGate
-  | DependencyGate
-  | CheckGate
-  | NoUpstreamFailureGate
-  | VerifiedInGate;
-
-/** The versions that a gate applies to. @public */
-export interface GateScope {
-  /** Defaults to all versions. */
-  appliesTo?: 'Releases' | 'Hotfixes';
-}
-
-/** @public */
-export interface ConditionGate extends GateScope {
-  kind: 'condition';
-  name: string;
-  stage: string;
-  /** The environment that the stage must have deployed its version to. */
-  environment?: string;
-  type: string;
-  target?: string;
-  equals?: string;
-  notEquals?: string;
-  in?: string[];
-  /** RE2 pattern that the whole status must match. */
-  matches?: string;
-  /** Milliseconds for which the comparison must have held. */
-  for: number;
-  /** If true, a condition about other freight is treated as not reported. */
-  sameFreight: boolean;
-}
-
-/** @public */
-export interface ExpressionGate extends GateScope {
-  kind: 'expression';
-  name: string;
-  expression: string;
-}
-
-/**
- * Requires a number of distinct users to approve the freight for the stage.
- *
- * @public
- */
-export interface ApprovalGate extends GateScope {
-  kind: 'approval';
-  name: string;
-  /** Number of distinct approvers required. */
-  count: number;
-  /**
-   * Full, lowercase entity refs of users and groups, or `owner` for the
-   * entity's owner. If empty, any user who may promote can approve.
-   */
-  from: string[];
-  /** If true, the requester's own approval does not count. */
-  preventSelfApproval: boolean;
-  /** Milliseconds after which an approval expires. */
-  expiresAfter?: number;
-}
+import { z } from 'zod';
+import { Fields, flag, jsonObject, Schema, text } from './fields';
 
 /**
  * A recurring or one-off time window. The start is inclusive and the end is
@@ -78,10 +9,7 @@ export interface ApprovalGate extends GateScope {
  */
 export type TimeWindow =
   | {
-      /**
-       * Five-field cron expression for the start, in the local time of
-       * `timeZone`.
-       */
+      /** Five-field cron expression for the start, in the local time of `timeZone`. */
       schedule: string;
       /** Length of the window in milliseconds. */
       duration: number;
@@ -95,88 +23,220 @@ export type TimeWindow =
       to?: string;
     };
 
-/** @public */
-export interface WindowGate extends GateScope {
-  kind: 'window';
-  name: string;
-  /** At least one must be open. If empty, any time is allowed. */
-  allow: TimeWindow[];
-  /** None of them may be open. */
-  deny: TimeWindow[];
-}
+export const timeWindowSchema: Schema<TimeWindow> = z.union([
+  z.object({ schedule: text, duration: z.number(), timeZone: text }),
+  z.object({ from: text.optional(), to: text.optional() }),
+]);
 
-/** @public */
-export interface WaitGate extends GateScope {
-  kind: 'wait';
-  name: string;
-  /** Milliseconds since the freight became available to the stage. */
-  duration: number;
-}
-
-/** @public */
-export interface LockGate extends GateScope {
-  kind: 'lock';
-  name: string;
-  /**
-   * Name of the lock. Across all pipelines, only one promotion can hold it at a
-   * time.
-   */
-  lock: string;
-}
-
-/** @public */
-export interface DependencyGate extends GateScope {
-  kind: 'dependency';
-  name: string;
-  /** Catalog relation type, such as `dependsOn`. */
-  relation: string;
-  /** Name of the stage in the pipelines of the related entities. */
-  stage: string;
-  /** Semantic version range that the version in that stage must satisfy. */
-  constraint?: string;
-}
-
-/** @public */
-export interface CheckGate extends GateScope {
-  kind: 'check';
-  name: string;
-  /** Name of the condition source to query. */
-  uses: string;
-  /**
-   * Configuration of the source. Can contain `${{ }}` with the gate's
-   * variables.
-   */
-  config: Record<string, unknown>;
-  /**
-   * CEL expression over `response`, `status` and the gate's variables that must
-   * be true. If absent, the status must be `True`.
-   */
-  expect?: string;
-  /** Milliseconds for which a response is valid. */
-  ttl: number;
-  /** Timeout of one request, in milliseconds. */
-  timeout: number;
-  /** Milliseconds without a response after which the gate is Unmet. */
-  giveUpAfter: number;
-}
-
-/** @public */
-export interface NoUpstreamFailureGate extends GateScope {
-  kind: 'noUpstreamFailure';
-  name: string;
-}
+const milliseconds = (meaning: string) =>
+  z.number().describe(`Milliseconds ${meaning}.`);
 
 /**
- * Requires that the freight was verified in an environment.
+ * The fields of each kind of gate, as they are stored and returned.
  *
  * @public
  */
-export interface VerifiedInGate extends GateScope {
-  kind: 'verifiedIn';
-  name: string;
-  environment: string;
-  /** Milliseconds that the freight must have spent there. */
-  soak: number;
+export const gateFields = {
+  condition: {
+    stage: text,
+    environment: text
+      .optional()
+      .describe(
+        'The environment that the stage must have deployed its version to.',
+      ),
+    type: text,
+    target: text.optional(),
+    equals: text.optional(),
+    notEquals: text.optional(),
+    in: z.array(text).optional(),
+    matches: text
+      .optional()
+      .describe('RE2 pattern that the whole status must match.'),
+    for: milliseconds('for which the comparison must have held'),
+    sameFreight: flag.describe(
+      'If true, a condition about other freight is treated as not reported.',
+    ),
+  },
+  expression: { expression: text },
+  approval: {
+    count: z.number().describe('Number of distinct approvers required.'),
+    from: z
+      .array(text)
+      .describe(
+        "Full, lowercase entity refs of users and groups, or `owner` for the entity's owner.",
+      ),
+    preventSelfApproval: flag.describe(
+      "If true, the requester's own approval does not count.",
+    ),
+    expiresAfter: milliseconds('after which an approval expires').optional(),
+  },
+  window: {
+    allow: z
+      .array(timeWindowSchema)
+      .describe('At least one must be open. If empty, any time is allowed.'),
+    deny: z.array(timeWindowSchema).describe('None of them may be open.'),
+  },
+  wait: {
+    duration: milliseconds('since the freight became available to the stage'),
+  },
+  lock: {
+    lock: text.describe(
+      'Name of the lock. Across all pipelines, only one promotion can hold it at a time.',
+    ),
+  },
+  dependency: {
+    relation: text.describe('Catalog relation type, such as `dependsOn`.'),
+    stage: text.describe(
+      'Name of the stage in the pipelines of the related entities.',
+    ),
+    constraint: text
+      .optional()
+      .describe(
+        'Semantic version range that the version in that stage must satisfy.',
+      ),
+  },
+  check: {
+    uses: text.describe('Name of the condition source to query.'),
+    config: jsonObject.describe(
+      "Configuration of the source. Can contain expressions with the gate's variables.",
+    ),
+    expect: text
+      .optional()
+      .describe(
+        "CEL expression over `response`, `status` and the gate's variables that must be true. If absent, the status must be `True`.",
+      ),
+    ttl: milliseconds('for which a response is valid'),
+    timeout: milliseconds('that one request may take'),
+    giveUpAfter: milliseconds(
+      'without a response after which the gate is Unmet',
+    ),
+  },
+  noUpstreamFailure: {},
+  verifiedIn: {
+    environment: text,
+    soak: milliseconds('that the freight must have spent there'),
+  },
+};
+
+interface RequirementTraits {
+  /**
+   * What the requirement checks, which decides whether it applies to a rollback.
+   *
+   * - `readiness`: whether the version has proved itself elsewhere. A version that the stage has verified is exempt.
+   * - `anything`: such a version is exempt from the document's requirement, but not from a policy's.
+   * - `permission`: whether the stage may change now, or take the version at all. No version is exempt.
+   */
+  checks: 'readiness' | 'anything' | 'permission';
+  /** The field that lists the stages that its message names. A reader must not learn the names of hidden ones. */
+  stagesIn: 'who' | 'details' | 'none';
+  /** Set if its `who` lists stages in which the version's own state is the cause. */
+  waitsForStages?: true;
+  /**
+   * Set if it is unmet while the version has failed in another stage. That can happen
+   * while a pull request is open, so it is evaluated again before the merge.
+   */
+  reportsFailure?: true;
 }
 
+/** The built-in requirements, and then the gates. */
+const TRAITS = {
+  origin: { checks: 'permission', stagesIn: 'none' },
+  rejected: { checks: 'permission', stagesIn: 'details' },
+  upstream: { checks: 'permission', stagesIn: 'details', waitsForStages: true },
+  soak: { checks: 'permission', stagesIn: 'details', waitsForStages: true },
+  freeze: { checks: 'permission', stagesIn: 'none' },
+  condition: { checks: 'readiness', stagesIn: 'who' },
+  expression: { checks: 'anything', stagesIn: 'details' },
+  approval: { checks: 'permission', stagesIn: 'none' },
+  window: { checks: 'permission', stagesIn: 'none' },
+  wait: { checks: 'readiness', stagesIn: 'none' },
+  lock: { checks: 'permission', stagesIn: 'details' },
+  dependency: { checks: 'readiness', stagesIn: 'details' },
+  check: { checks: 'anything', stagesIn: 'details' },
+  noUpstreamFailure: {
+    checks: 'readiness',
+    stagesIn: 'who',
+    waitsForStages: true,
+    reportsFailure: true,
+  },
+  verifiedIn: { checks: 'readiness', stagesIn: 'none' },
+} as const satisfies Record<RequirementKind, RequirementTraits>;
+
+export const REQUIREMENT_TRAITS: Record<RequirementKind, RequirementTraits> =
+  TRAITS;
+
+export const REQUIREMENT_KINDS = Object.keys(TRAITS) as RequirementKind[];
+
+export const requirementKindSchema: Schema<RequirementKind> =
+  z.enum(REQUIREMENT_KINDS);
+
+/** The kinds that name stages in their `details`, each in its own way. */
+export type KindWithStageDetails = {
+  [K in RequirementKind]: (typeof TRAITS)[K]['stagesIn'] extends 'details'
+    ? K
+    : never;
+}[RequirementKind];
+
+/**
+ * The requirement of a gate has the kind of that gate.
+ *
+ * @public
+ */
+export type RequirementKind =
+  'origin' | 'rejected' | 'upstream' | 'soak' | 'freeze' | Gate['kind'];
+
+/** The versions that a gate applies to. @public */
+export interface GateScope {
+  /** Defaults to all versions. */
+  appliesTo?: 'Releases' | 'Hotfixes';
+}
+
+/**
+ * A requirement that a pipeline document or a policy adds to a stage.
+ *
+ * @public
+ */
+export type Gate = {
+  [K in keyof typeof gateFields]: GateScope &
+    Fields<
+      { kind: z.ZodLiteral<K>; name: z.ZodString } & (typeof gateFields)[K]
+    >;
+}[keyof typeof gateFields];
+
+/** The gate of a kind. @public */
 export type GateOf<TKind extends Gate['kind']> = Extract<Gate, { kind: TKind }>;
+
+/** @public */
+export type ConditionGate = GateOf<'condition'>;
+/** @public */
+export type ExpressionGate = GateOf<'expression'>;
+/** @public */
+export type ApprovalGate = GateOf<'approval'>;
+/** @public */
+export type WindowGate = GateOf<'window'>;
+/** @public */
+export type WaitGate = GateOf<'wait'>;
+/** @public */
+export type LockGate = GateOf<'lock'>;
+/** @public */
+export type DependencyGate = GateOf<'dependency'>;
+/** @public */
+export type CheckGate = GateOf<'check'>;
+/** @public */
+export type NoUpstreamFailureGate = GateOf<'noUpstreamFailure'>;
+/** @public */
+export type VerifiedInGate = GateOf<'verifiedIn'>;
+
+const [first, ...others] = Object.entries(gateFields).map(([kind, fields]) =>
+  z.object({
+    kind: z.literal(kind),
+    name: text,
+    appliesTo: z.enum(['Releases', 'Hotfixes']).optional(),
+    ...fields,
+  }),
+);
+
+export const gateSchema = z.discriminatedUnion('kind', [
+  first,
+  ...others,
+]) as unknown as Schema<Gate>;

@@ -1,3 +1,5 @@
+import { pickGateTexts } from './gates';
+
 /** Messages for the forms of policies, environments and freezes. */
 export const formTexts = {
   form: {
@@ -107,39 +109,14 @@ export const formTexts = {
     add: 'Add requirement',
     kind: 'Requirement type',
     name: 'Requirement name',
-    kinds: {
-      approval: 'Approval',
-      verifiedIn: 'Verified in environment',
-      wait: 'Wait time',
-      window: 'Deployment window',
-      condition: 'Condition',
-      noUpstreamFailure: 'No upstream failure',
-      dependency: 'Dependency',
-      lock: 'Lock',
-      check: 'External check',
-      expression: 'Expression',
-    },
+    kinds: pickGateTexts('label'),
     appliesTo: 'Applies to',
     scopes: {
       All: 'All versions',
       Releases: 'Except hotfixes',
       Hotfixes: 'Hotfixes only',
     },
-    about: {
-      approval: 'Requires approvals. One rejection blocks the version.',
-      verifiedIn: 'Requires that the version was verified in an environment.',
-      wait: 'Delays a version after it becomes available to the stage.',
-      window: 'Allows promotions only at certain times.',
-      condition:
-        'Requires a condition of a stage to have a status. Fill in at least one comparison.',
-      noUpstreamFailure: 'Blocks a version that failed in an upstream stage.',
-      dependency:
-        'Requires that the last promotion of each related component to a stage succeeded.',
-      lock: 'Runs one promotion at a time across all stages with this lock.',
-      check: 'Queries an external system before the promotion starts.',
-      expression:
-        'Requires a CEL expression to be true, such as "payments" in entity.metadata.tags.',
-    },
+    about: pickGateTexts('about'),
     count: 'Required approvals',
     expiresAfter: 'Approvals expire after',
     approvers: 'Approvers',

@@ -1,3 +1,5 @@
+import { gateDescriptions, pickGateTexts } from './gates';
+
 /** Messages for the stage panel and the version strip. */
 export const stageTexts = {
   strip: {
@@ -23,16 +25,7 @@ export const stageTexts = {
     upstream: 'Upstream verification',
     soak: 'Soak time',
     freeze: 'Freeze: {{name}}',
-    condition: 'Condition: {{name}}',
-    expression: 'Expression: {{name}}',
-    approval: 'Approval: {{name}}',
-    window: 'Window: {{name}}',
-    wait: 'Wait: {{name}}',
-    lock: 'Lock: {{name}}',
-    dependency: 'Dependency: {{name}}',
-    check: 'Check: {{name}}',
-    verifiedIn: 'Environment verification: {{name}}',
-    noUpstreamFailure: 'No upstream failures',
+    ...pickGateTexts('title'),
     unmet: {
       origin: 'Origin not accepted',
       artifact: 'Artifact not found',
@@ -40,16 +33,7 @@ export const stageTexts = {
       upstream: 'Not verified upstream',
       soak: 'Needs soak time',
       freeze: 'Frozen: {{name}}',
-      condition: 'Condition not met: {{name}}',
-      expression: 'Expression not met: {{name}}',
-      approval: 'Needs approval: {{name}}',
-      window: 'Window closed: {{name}}',
-      wait: 'Waiting: {{name}}',
-      lock: 'Locked: {{name}}',
-      dependency: 'Dependency not met: {{name}}',
-      check: 'Check not passed: {{name}}',
-      verifiedIn: 'Not verified in environment: {{name}}',
-      noUpstreamFailure: 'Failed upstream',
+      ...pickGateTexts('unmet'),
     },
     since: 'since',
     changes: 'next update',
@@ -294,7 +278,7 @@ export const stageTexts = {
     verifiedInGate: 'verified in environment {{environment}}',
     verifiedInGateSoak:
       'verified in environment {{environment}}, with a soak time of {{duration}}',
-    noUpstreamFailureGate: 'the version has not failed in an upstream stage',
+    ...gateDescriptions,
     conditionGate: '{{type}} in {{stage}}',
     conditionGateTarget: '{{type}} in {{stage}} ({{target}})',
     equals: 'is {{value}}',

@@ -6,7 +6,7 @@ import {
   policyRequestSchema,
   reportConditionSchema,
 } from '.';
-import { gateSchema } from '../../model/gateSchemas';
+import { gateSchema } from '../../model/gates';
 
 const huge = 'a'.repeat(100_000);
 

@@ -1,7 +1,14 @@
 import { templateExpressions } from '../../expression';
 import { memberNames } from '../../expression/uses';
-import { Decision, Gate, Requirement } from '../../model';
+import {
+  Decision,
+  Gate,
+  Requirement,
+  KindWithStageDetails,
+  REQUIREMENT_TRAITS,
+} from '../../model';
 import { withoutStage } from '../objections/messages';
+import { own } from '../../lib/own';
 
 /** A stage that a requirement or warning of another stage refers to. */
 export interface NamedStage {
@@ -87,25 +94,15 @@ function withoutStages(
 
 type Details = Record<string, unknown>;
 
-const NOTHING = () => [];
-
 /** Extracts the stages that a requirement's message names from its details. */
 const STAGE_EXTRACTORS: Record<
-  Requirement['kind'],
-  (details: Details, who: string[]) => NamedStage[]
+  KindWithStageDetails,
+  (details: Details) => NamedStage[]
 > = {
-  origin: NOTHING,
   rejected: ({ stage }) => asStages(stage === undefined ? [] : [stage]),
-  freeze: NOTHING,
-  approval: NOTHING,
-  window: NOTHING,
-  wait: NOTHING,
-  verifiedIn: NOTHING,
   upstream: ({ verified, missing }) =>
     [verified, missing].flatMap(list => asStages(list)),
   soak: ({ perStage }) => asStages(Object.keys(perStage ?? {})),
-  condition: (_, who) => asStages(who),
-  noUpstreamFailure: (_, who) => asStages(who),
   expression: ({ expression }) => stagesRead(expression),
   check: ({ expect }) => stagesRead(expect),
   lock: ({ holder }) => [holder].filter(isInOtherPipeline),
@@ -119,10 +116,15 @@ export function stagesOfRequirement({
   details = {},
   who = [],
 }: Requirement): NamedStage[] {
-  // A newer version may have stored other kinds.
-  return Object.hasOwn(STAGE_EXTRACTORS, kind)
-    ? STAGE_EXTRACTORS[kind](details, who)
-    : [];
+  // During a rolling update, a newer replica can store kinds that have no traits here.
+  switch (own(REQUIREMENT_TRAITS, kind)?.stagesIn) {
+    case 'who':
+      return asStages(who);
+    case 'details':
+      return STAGE_EXTRACTORS[kind as KindWithStageDetails](details);
+    default:
+      return [];
+  }
 }
 
 /** Returns the stages of the same pipeline that a gate refers to. */

@@ -3,6 +3,8 @@ import {
   MergeBlocker,
   Promotion,
   RequirementKind,
+  REQUIREMENT_KINDS,
+  REQUIREMENT_TRAITS,
 } from '../../model';
 import { listAccessProblems } from '../gates/access';
 import { isRollbackPromotion } from '../../versions/rollbackPromotion';
@@ -21,6 +23,10 @@ import { awaitsUpstream, UPSTREAM_WAIT } from './upstreamWait';
 /** Names no stage, because the pull request and every reader of this stage show it. */
 const UPSTREAM_FAILURE =
   'The version has failed in another stage, and is not known to have recovered.';
+
+const FAILURE_KINDS = REQUIREMENT_KINDS.filter(
+  kind => REQUIREMENT_TRAITS[kind].reportsFailure,
+);
 
 type ClosedGates = { blockers: MergeBlocker[]; nextChangeAt: string | null };
 
@@ -55,19 +61,17 @@ export function mergeBlockers(
     };
   }
   // A pull request can stay open for days, in which the version can fail upstream.
-  const closed = listClosedGates(snapshot, promotion, now, [
-    'noUpstreamFailure',
-  ]);
+  const closed = listClosedGates(snapshot, promotion, now, FAILURE_KINDS);
   const index = snapshotIndex(snapshot);
   const stage = index.stage(promotion.stage)!;
   const members = promotion.freight.flatMap(id => index.freight(id) ?? []);
   const decision =
     members.length > 0 && decideTogether({ snapshot, stage, members, now });
-  // While `noUpstreamFailure` is not met, only its override may release the merge.
+  // While a gate reports the failure, only its override may release the merge.
   const isHeld =
     decision &&
     !decision.requirements.some(
-      it => it.kind === 'noUpstreamFailure' && it.status !== 'Met',
+      it => FAILURE_KINDS.includes(it.kind) && it.status !== 'Met',
     ) &&
     awaitsUpstream(promotion, decision);
   const held = { gate: UPSTREAM_WAIT, message: UPSTREAM_FAILURE };
@@ -109,7 +113,7 @@ export function listClosedGates(
       .filter(({ status }) => status === 'Waiting' || status === 'Unmet')
       .map(({ id, kind, message }) => [
         id,
-        kind === 'noUpstreamFailure' ? UPSTREAM_FAILURE : message,
+        FAILURE_KINDS.includes(kind) ? UPSTREAM_FAILURE : message,
       ]),
   );
   return {

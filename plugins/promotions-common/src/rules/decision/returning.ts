@@ -7,7 +7,7 @@ import { RuledGate, waived } from './stageGates';
 import { baselineIn } from '../baseline';
 import { isSuspect } from '../objections';
 import { hasRunIn } from '../goingBack';
-import { REQUIREMENT_TRAITS } from '../../model/requirementTraits';
+import { REQUIREMENT_TRAITS } from '../../model/gates';
 
 const WAIVED: GateResult = Object.freeze({
   status: 'Met',

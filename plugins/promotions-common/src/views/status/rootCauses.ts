@@ -20,7 +20,7 @@ import {
   versionFinding,
 } from './versionCause';
 import { isOpen } from '../../model/decision';
-import { REQUIREMENT_TRAITS } from '../../model/requirementTraits';
+import { REQUIREMENT_TRAITS } from '../../model/gates';
 
 /** The finding in another stage that explains why a requirement is not met. */
 export interface RootCause extends VersionCause {
@@ -80,7 +80,7 @@ class CauseSearch {
   #inStages(names: readonly string[] | undefined): RootCause[] {
     return this.#named(names).flatMap(stage => {
       if (!this.#cache.has(stage.name)) {
-        // Stages with a mandatory `noUpstreamFailure` gate can wait for each other.
+        // Two stages can each wait for the version to recover in the other.
         this.#cache.set(stage.name, []);
         this.#cache.set(stage.name, uniqueByStage(this.#inStage(stage)));
       }

@@ -8,24 +8,24 @@ import { Field, fieldOf } from '../Form/field';
 import { Hint } from '../../ui';
 import { FieldRow, Rows, TextInput } from '../Form';
 import { GateFields } from './GateFields';
+import { GATE_TEXTS } from '../../texts/gates';
 
 type Kind = Gate['kind'];
 
-/** The initial settings of each kind, in the order of the list. */
-const INITIAL: Required<Omit<GateDocument, 'name' | 'appliesTo'>> = {
+/** The initial settings of each kind that has fields. */
+const INITIAL: GateDocument = {
   approval: { count: 1, preventSelfApproval: true },
   verifiedIn: { environment: '' },
   wait: '',
   window: {},
   condition: { stage: '', type: 'Healthy', equals: 'True' },
-  noUpstreamFailure: true,
   dependency: { relation: 'dependsOn', stage: '' },
   lock: '',
   check: { uses: 'http' },
   expression: '',
 };
 
-const KINDS = Object.keys(INITIAL) as Kind[];
+const KINDS = Object.keys(GATE_TEXTS) as Kind[];
 
 const SCOPES = ['Releases', 'Hotfixes'] as const;
 
@@ -38,7 +38,7 @@ export function GateRows({ field }: { field: Field<GateDocument[]> }) {
     for (let number = 2; taken.includes(name); number++) {
       name = `${defaultName(kind)}-${number}`;
     }
-    return { name, [kind]: INITIAL[kind] };
+    return { name, [kind]: INITIAL[kind] ?? true };
   };
   const changeKind = (gate: Field<GateDocument>, from: Kind, to: Kind) => {
     const { name = '', appliesTo } = gate.value;

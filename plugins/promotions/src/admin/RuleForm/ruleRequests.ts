@@ -96,8 +96,6 @@ function specOf(gate: Gate): unknown {
       return gate.expression;
     case 'lock':
       return gate.lock;
-    case 'noUpstreamFailure':
-      return true;
     case 'verifiedIn':
       return { ...fields, soak: optionalDuration(gate.soak || undefined) };
     case 'wait':
@@ -109,7 +107,8 @@ function specOf(gate: Gate): unknown {
         deny: toWindows(gate.deny),
       };
     default:
-      return fields;
+      // A document enables a gate that has no fields with `true`.
+      return Object.keys(fields).length > 0 ? fields : true;
   }
 }
 

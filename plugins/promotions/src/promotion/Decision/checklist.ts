@@ -3,7 +3,10 @@ import {
   Decision,
   Requirement,
 } from '@promotions/backstage-plugin-promotions-common';
-import { isOpen } from '@promotions/backstage-plugin-promotions-common/pages';
+import {
+  isOpen,
+  REQUIREMENT_TRAITS,
+} from '@promotions/backstage-plugin-promotions-common/pages';
 import { jointRequirements } from '../../model/freightSets';
 
 /** A longer checklist starts with the unmet requirements. */
@@ -73,7 +76,7 @@ export function isListed({ kind, status, since }: Requirement): boolean {
     return false;
   }
   return status === 'NotEvaluated'
-    ? kind !== 'noUpstreamFailure'
+    ? !REQUIREMENT_TRAITS[kind]?.reportsFailure
     : status !== 'Met' || !!since || (kind !== 'origin' && kind !== 'rejected');
 }
 

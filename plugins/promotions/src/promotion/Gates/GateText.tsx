@@ -88,7 +88,7 @@ function GateDescription(props: { gate: Gate }): ReactNode {
         </>
       );
     default:
-      return t('configuration.noUpstreamFailureGate');
+      return t(`configuration.${gate.kind}Gate`);
   }
 }
 
