@@ -1,3 +1,4 @@
+const { basename } = require('node:path');
 const backstageConfig = require('@backstage/cli/config/eslint-factory');
 const { servingOverrides } = require('./servingRule.cjs');
 
@@ -17,6 +18,30 @@ const UNAWAITED_ASSERT = {
   message:
     'Await `fc.assert`, or the test passes before the property is checked.',
 };
+
+const MESSAGE =
+  ':matches(Identifier[name=/^(message|summary)$/], MemberExpression[property.name=/^(message|summary)$/])';
+const SEARCH =
+  'CallExpression[callee.property.name=/^(includes|startsWith|endsWith)$/]';
+
+/** Our messages are reworded and translated, so code must not depend on their words. */
+const READS_MESSAGE = {
+  selector: [
+    `${SEARCH} > MemberExpression.callee > ${MESSAGE}.object`,
+    `${SEARCH} > ${MESSAGE}.arguments`,
+    'BinaryExpression[operator=/^[!=]==$/][left.property.name="message"]:matches([right.name=/^[A-Z_]+$/], [right.type="Literal"][right.value=/./])',
+  ].join(', '),
+  message:
+    'Do not branch on the text of a message. Store the fact in a field beside it.',
+};
+
+/** The modules are exempt, because some systems report an error only as text. */
+const WITH_OWN_MESSAGES = [
+  'promotions',
+  'promotions-backend',
+  'promotions-common',
+  'cli',
+];
 
 /**
  * The code that discovers a version, promotes it, waits for the controller and
@@ -77,6 +102,9 @@ function withProjectRules(config) {
 /** Returns Backstage's ESLint configuration for a package, plus our rules. */
 function packageConfig(packageDir, extraConfig) {
   const config = withProjectRules(backstageConfig(packageDir, extraConfig));
+  if (WITH_OWN_MESSAGES.includes(basename(packageDir))) {
+    config.rules['no-restricted-syntax'].push(READS_MESSAGE);
+  }
   const serving = servingOverrides(
     packageDir,
     config.rules['no-restricted-syntax'],

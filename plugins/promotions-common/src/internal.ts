@@ -114,7 +114,6 @@ export {
 } from './execution/lifecycle/pods';
 export { promotionOfRun, reportDeadline } from './execution/lifecycle/redeploy';
 export {
-  failedPhase,
   failedState,
   isReleaseInProgress,
   presentPhase,
@@ -133,7 +132,6 @@ export {
   type RunOutcome,
   declaredTasks,
   evaluateRun,
-  hasRunFailed,
   isRunOver,
   isVerifiedIn,
 } from './execution/lifecycle/run';
@@ -161,7 +159,6 @@ export {
 export { type StageCanary, listCanaries } from './execution/releases/canaries';
 export {
   type Failure,
-  hasFailedByItself,
   isApplyFailure,
   listFailures,
   selectChecks,
@@ -180,7 +177,7 @@ export {
   type Release,
   findLatestRelease,
   findLeftOpen,
-  findRollout,
+  findDeployingRelease,
   hasEnteredAfter,
   hasOrigin,
   listOpenReleases,
@@ -426,7 +423,7 @@ export {
   parenthetical,
   personName,
   sentence,
-  splitSentences,
+  firstSentence,
   withCause,
   withoutBackticks,
 } from './lib/sentences';
@@ -1017,3 +1014,10 @@ export { conditionFields } from './model/condition';
 // The backend's declarations infer these types.
 export type { StepWrite } from './execution/steps';
 export type { ApprovalStep, AutoPromotion, MandatoryGate } from './model';
+export { seesWorkloads } from './serving/describe';
+export {
+  classifyAttempt,
+  failedPhase,
+  hasFailedByItself,
+  hasRunFailed,
+} from './execution/attempts/classifyAttempt';

@@ -7,7 +7,6 @@
 export { conditionName } from './document/checkTypes';
 export { hasPassed } from './execution/lifecycle/phase';
 export {
-  failedPhase,
   isReleaseInProgress,
   releaseOutcome,
 } from './execution/lifecycle/release';
@@ -28,7 +27,7 @@ export { mentionedFreight } from './findings/namesInStage';
 export { wayBack } from './findings/possibleActions';
 export { released } from './findings/projections';
 export { isReleasingRolledBack } from './findings/queuedRollback';
-export { omitKnownFacts, omitRepeats } from './findings/repeats';
+export { omitRepeats, quotesCondition } from './findings/repeats';
 export { requestKind } from './findings/requestKinds';
 export { backoffDelay } from './lib/backoff';
 export { type CsvRows, toCsv } from './lib/csv';
@@ -40,7 +39,7 @@ export {
   entityName,
   messageParts,
   sentence,
-  splitSentences,
+  firstSentence,
   withCause,
   withoutBackticks,
 } from './lib/sentences';
@@ -162,3 +161,4 @@ export { dateIn } from './windows/month';
 export { scheduleProblem } from './windows/problems';
 export { windowWarnings } from './windows/warnings';
 export { REQUIREMENT_TRAITS } from './model/gates';
+export { failedPhase } from './execution/attempts/classifyAttempt';

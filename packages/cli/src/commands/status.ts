@@ -122,7 +122,10 @@ function details(stage: StageSummary): string {
   // This wait does not end by itself, so its action is shown from the start.
   const advice = causes.at(0)?.finding === 'unproven' ? ` ${action}` : '';
   const next = status === 'Released' ? atRest : `${summary}${advice}`;
-  return first.cause.message && !next.includes(first.summary)
+  const isExplained = causes.some(
+    it => it.stage === stage.name && it.finding === first.kind,
+  );
+  return first.cause.message && !(next && isExplained)
     ? `${first.summary} ${next}`
     : next;
 }

@@ -1,25 +1,16 @@
-import { splitSentences, withCause } from '../lib/sentences';
-import { Finding } from '../model';
-import { needsAttention } from '../model/findingKinds';
+import { Condition, Finding, isInGroup, needsAttention } from '../model';
 
-/** A shorter sentence, such as `OK`, can be part of another by chance. */
-const MIN_FACT_LENGTH = 8;
-
-/** Removes the sentences that quote, or are part of, the cause of a finding. */
-export function omitKnownFacts(
-  message: string | undefined,
-  findings: readonly Finding[],
-): string | undefined {
-  const bare = (text: string) => text.replace(/\.$/, '');
-  const known = findings
-    .flatMap(({ cause }) => splitSentences(cause.message ?? ''))
-    .map(bare);
-  const contains = (whole: string, part: string) =>
-    part.length >= MIN_FACT_LENGTH && whole.includes(part);
-  const isNew = (text: string) =>
-    !known.some(fact => contains(text, fact) || contains(fact, bare(text)));
-  const all = splitSentences(message ?? '');
-  return all.every(isNew) ? message : all.filter(isNew).join(' ') || undefined;
+/** Whether a finding's cause is the message of a condition. Of several conditions, it has that of the first. */
+export function quotesCondition(
+  { cause }: Finding,
+  { type, target }: Pick<Condition, 'type' | 'target'>,
+): boolean {
+  const first = cause.conditions?.at(0);
+  return (
+    cause.message !== undefined &&
+    first?.type === type &&
+    first.target === target
+  );
 }
 
 /** Prepares the findings of a stage for one list, which has each cause and action once. */
@@ -31,21 +22,38 @@ export function omitRepeats<F extends Finding>(findings: readonly F[]): F[] {
       .filter(it => !it.detailOf && needsAttention(it))
       .flatMap(it => it.actions);
     const { kind, title, cause } = finding;
-    // That advice has the time of the rollback.
-    const message =
-      kind === 'rollbackDue' && advised.some(it => it.kind === 'awaitRollback')
-        ? undefined
-        : omitKnownFacts(cause.message, earlier);
+    const isRepeated =
+      // That advice has the time of the rollback.
+      (kind === 'rollbackDue' &&
+        advised.some(it => it.kind === 'awaitRollback')) ||
+      earlier.some(it => hasSameCause(it, finding));
     return {
       ...finding,
-      ...(message !== cause.message &&
+      ...(isRepeated &&
         !cause.by && {
-          cause: { ...cause, message },
-          summary: withCause(title.replace(/\.$/, ''), message),
+          cause: { ...cause, message: undefined, brief: undefined },
+          summary: title,
         }),
       actions: finding.actions.filter(
         ({ text }) => !advised.some(it => it.text === text),
       ),
     };
   });
+}
+
+function hasSameCause(earlier: Finding, later: Finding): boolean {
+  const { workload, conditions, message } = later.cause;
+  const condition = conditions?.at(0);
+  // A run that waits for a failing check has stored that check's message.
+  const isRunAndCheck =
+    later.detailOf === earlier.kind &&
+    earlier.cause.conditions !== undefined &&
+    isInGroup(later, 'run');
+  return (
+    earlier.cause.message !== undefined &&
+    (earlier.cause.message === message ||
+      (workload !== undefined && workload === earlier.cause.workload) ||
+      (condition !== undefined && quotesCondition(earlier, condition)) ||
+      isRunAndCheck)
+  );
 }

@@ -85,9 +85,9 @@ export function sentence(text: string): string {
   return /[.!?…]$/.test(text) ? text : `${text}.`;
 }
 
-/** Splits a message into sentences, except within parentheses. */
-export function splitSentences(text: string): string[] {
-  return text.split(/(?<=[.!?])\s+(?![^(]*\))/).filter(Boolean);
+/** Shortens a message to its first sentence. A period within parentheses ends none. */
+export function firstSentence(text: string): string {
+  return text.split(/(?<=[.!?])\s+(?![^(]*\))/, 1)[0];
 }
 
 /** Returns the author of an outside change, to follow "by". Two are no names. */

@@ -25,7 +25,17 @@ export const findingFields = {
     brief: text
       .optional()
       .describe(
-        'The cause in one sentence. Defaults to the first sentence of `message`.',
+        'The cause in one sentence, without its `target`. Defaults to the first sentence of `message`.',
+      ),
+    target: text
+      .optional()
+      .describe(
+        'In a stage with several targets, the one that `message` begins with.',
+      ),
+    workload: text
+      .optional()
+      .describe(
+        "Present if the cause is the state of this workload's pods, which `serving` counts.",
       ),
     by: text
       .optional()

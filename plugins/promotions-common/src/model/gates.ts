@@ -197,10 +197,10 @@ export interface GateScope {
  * @public
  */
 export type Gate = {
-  [K in keyof typeof gateFields]: GateScope &
-    Fields<
-      { kind: z.ZodLiteral<K>; name: z.ZodString } & (typeof gateFields)[K]
-    >;
+  [K in keyof typeof gateFields]: { kind: K; name: string } & GateScope &
+    ((typeof gateFields)[K] extends Record<string, never>
+      ? unknown
+      : Fields<(typeof gateFields)[K]>);
 }[keyof typeof gateFields];
 
 /** The gate of a kind. @public */

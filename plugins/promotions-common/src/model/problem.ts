@@ -7,6 +7,7 @@ const problem = z.object({
     'When the grace period or the progress deadline ended.',
   ),
   message: text.describe('The failing check, or what it waits for.'),
+  brief: text.optional().describe('For a stall, `message` in one sentence.'),
   advice: text.optional().describe('What to check.'),
   check: z
     .enum([

@@ -195,6 +195,11 @@ export const promotionFields = {
   startedAt: timestamp.optional(),
   finishedAt: timestamp.optional(),
   abortRequestedBy: text.optional(),
+  abortedByPause: flag
+    .optional()
+    .describe(
+      'Set if it was aborted because it is older than a pause of automation.',
+    ),
   environment: text
     .optional()
     .describe('The environment of the stage when it was requested.'),
@@ -242,9 +247,7 @@ export const promotionFields = {
     ),
   landing: landingSchema
     .optional()
-    .describe(
-      'Present once a step may have changed the stage. Absent if it ended before 1.3.',
-    ),
+    .describe('Present once a step may have changed the stage.'),
   unchanged: flag
     .optional()
     .describe(

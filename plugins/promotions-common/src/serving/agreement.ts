@@ -10,7 +10,7 @@ export function findAgreement(
   facts: VersionFacts,
   target: TargetRecord,
 ): Pick<TargetVersions, 'agreement' | 'incoming'> {
-  const failed = findFailed(facts, target);
+  const failed = findFailedVersion(facts, target);
   if (failed) {
     return { agreement: 'failed', incoming: withProgress(target, failed) };
   }
@@ -25,7 +25,7 @@ export function findAgreement(
 }
 
 /** Only the tool or the workload's own deadline fails a version. Crashing pods may still recover. */
-function findFailed(
+function findFailedVersion(
   { runs }: VersionFacts,
   { workloads, report, serving, given, isIdle }: TargetRecord,
 ): OneVersion | undefined {

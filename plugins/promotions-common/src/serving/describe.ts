@@ -1,4 +1,10 @@
-import { Agreement, PipelineSnapshot, Serving, TargetVersions } from '../model';
+import {
+  Agreement,
+  PipelineSnapshot,
+  Serving,
+  TargetVersions,
+  Condition,
+} from '../model';
 import { setNameIn } from '../versions';
 import { withCause } from '../lib/sentences';
 import { heldName, toHeld } from './held';
@@ -61,4 +67,9 @@ export function describeAgreement(
     settled: undefined,
   };
   return lines[serving.agreement];
+}
+
+/** Whether a condition's source reads workloads, and so describes their pods in its message. */
+export function seesWorkloads({ workloads = [] }: Condition): boolean {
+  return workloads.length > 0;
 }

@@ -29,6 +29,7 @@ export const promotions = new Table<Omit<Promotion, 'outcome' | 'made'>>({
     startedAt: instant('started_at'),
     finishedAt: instant('finished_at'),
     abortRequestedBy: text('abort_requested_by'),
+    abortedByPause: flag('aborted_by_pause'),
     rollbackOf: text('rollback_of'),
     rollback: json('rollback_details'),
     sourceHead: flag('source_head'),

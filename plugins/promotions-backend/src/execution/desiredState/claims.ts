@@ -1,4 +1,3 @@
-import { ABORTED_BY_PAUSE } from '@promotions/backstage-plugin-promotions-common/internal';
 import { HistoryReader } from '@promotions/backstage-plugin-promotions-node/internal';
 import { ADOPTION_PREFIX } from '../../database/promotions/versionFields';
 import { Store } from '../../database/Store';
@@ -18,7 +17,7 @@ export async function isLost(store: ClaimStore, id: string): Promise<boolean> {
   }
   const { promotion } = (await store.getPromotion(id)) ?? {};
   return promotion
-    ? promotion.phase === 'Pending' || promotion.message === ABORTED_BY_PAUSE
+    ? promotion.phase === 'Pending' || Boolean(promotion.abortedByPause)
     : // The change log also has tasks and archived promotions.
       (await store.getChangeLogEntries([id])).length === 0;
 }

@@ -9,7 +9,7 @@ import {
 import {
   freightMadeAt,
   latestTime,
-  failedPhase,
+  classifyAttempt,
   hasPassed,
 } from '@promotions/backstage-plugin-promotions-common/internal';
 
@@ -57,16 +57,14 @@ export interface DeploymentProgress {
  * run does not count as a deployment failure.
  */
 export function progressOf(run: StageRun): DeploymentProgress {
-  const failures = {
-    deploy: 'deployment',
-    verification: 'verification',
-    promotionTasks: undefined,
-  } as const;
-  const phase = run.abortedBy === undefined ? failedPhase(run) : undefined;
+  const { what, isAborted } = classifyAttempt({ run }) ?? {};
+  // Promotion tasks run after the version is live and verified.
+  const isCounted =
+    !isAborted && (what === 'deployment' || what === 'verification');
   return {
     live: hasPassed(run.deploy),
     verified: hasPassed(run.verification),
-    failure: phase && failures[phase],
+    failure: isCounted ? what : undefined,
     ...(run.state === 'Superseded' &&
       !hasPassed(run.deploy) && { isReplaced: true }),
   };

@@ -1,5 +1,5 @@
 import {
-  findRollout,
+  findDeployingRelease,
   listOpenReleases,
   toMillis,
   FINDINGS,
@@ -145,5 +145,6 @@ function isPresent(
 function isHiddenByRelease(end: ProblemEnd, facts: StageFacts): boolean {
   return end === 'release'
     ? listOpenReleases(facts).length > 0
-    : (end === 'match' || end === 'probe') && findRollout(facts) !== undefined;
+    : (end === 'match' || end === 'probe') &&
+        findDeployingRelease(facts) !== undefined;
 }

@@ -50,6 +50,7 @@ import {
   checkStalls,
 } from './checks/waits';
 import { checkFailingPods, checkNotSynced } from './checks/serving';
+import { withWorkload } from './causes';
 
 /** The checks of the version in a stage. If they find nothing, that version needs no attention. */
 const VERSION_CHECKS: Check[] = [
@@ -106,7 +107,9 @@ const PROMOTION_CHECKS: Check[] = [
 /** Returns every finding of a stage, most urgent first. There is at least one. */
 export function stageFindings(facts: StageFacts, now: Date): KnownFinding[] {
   const all = draftFindings(facts, now);
-  return all.map(finding => completeFinding(finding, facts, all));
+  return all.map(finding =>
+    completeFinding(withWorkload(finding, facts), facts, all),
+  );
 }
 
 /** Like {@link stageFindings}, without the cost of texts and actions. */

@@ -12,3 +12,4 @@ export * from './targetReports';
 export * from './tasks';
 export * from './reportedChanges';
 export * from './DeployOutcome';
+export * from '../attempts/classifyAttempt';

@@ -10,19 +10,22 @@ import { instantName, personName } from '../../lib/sentences';
 import { compareInstants, compareText } from '../../lib/time/instant';
 import { hasPassed } from './phase';
 import { promotionOfRun } from './redeploy';
+import {
+  classifyAttempt,
+  failedPhase,
+  RUN_PHASES,
+  RunPhase,
+} from '../attempts/classifyAttempt';
 
-const PHASES = ['deploy', 'verification', 'promotionTasks'] as const;
-
-const BEFORE_RUN: Record<Promotion['phase'], ReleaseState> = {
+/** The state of a promotion that has not failed, and has no run. */
+const BEFORE_RUN: Partial<Record<Promotion['phase'], ReleaseState>> = {
   Pending: 'Waiting',
   Running: 'Promoting',
   Succeeded: 'Succeeded',
-  Failed: 'Failed',
-  Errored: 'Failed',
   Aborted: 'Aborted',
 };
 
-const STATE_BY_PHASE: Record<(typeof PHASES)[number], ReleaseState> = {
+const STATE_BY_PHASE: Record<RunPhase, ReleaseState> = {
   deploy: 'Deploying',
   verification: 'Verifying',
   promotionTasks: 'Finishing',
@@ -41,14 +44,9 @@ export function isReleaseInProgress(
   return IN_PROGRESS.includes(state);
 }
 
-/** Returns the failed phase of a run, if any, even if the run was superseded. */
-export function failedPhase(run: StageRun): 'deploy' | TaskPhase | undefined {
-  return PHASES.find(phase => run[phase] === 'Failed');
-}
-
 /** Returns the current phase of a run in progress. */
 export function presentPhase(run: StageRun): 'deploy' | TaskPhase {
-  return PHASES.find(phase => !hasPassed(run[phase])) ?? 'promotionTasks';
+  return RUN_PHASES.find(phase => !hasPassed(run[phase])) ?? 'promotionTasks';
 }
 
 /**
@@ -90,7 +88,7 @@ export function releaseRun(
 
 function severity(run: StageRun): number {
   const order = ['Succeeded', 'Progressing', 'Superseded', 'Failed'];
-  return order.indexOf(failedPhase(run) ? 'Failed' : run.state);
+  return order.indexOf(classifyAttempt({ run }) ? 'Failed' : run.state);
 }
 
 /**
@@ -114,10 +112,10 @@ export function releaseOutcome(options: {
     return outcome('Superseded', promotion.message);
   }
   if (promotion.phase !== 'Succeeded' || !run) {
-    return withProblem(
-      outcome(BEFORE_RUN[promotion.phase], promotion.message),
-      promotion,
-    );
+    const state = classifyAttempt({ promotion })
+      ? 'Failed'
+      : BEFORE_RUN[promotion.phase]!;
+    return withProblem(outcome(state, promotion.message), promotion);
   }
   if (rollback) {
     const { reason, by } = rollback;
@@ -158,7 +156,7 @@ function withProblem(
 }
 
 function stateOf(run: StageRun): ReleaseState {
-  if (run.state === 'Failed' || failedPhase(run)) {
+  if (classifyAttempt({ run })) {
     return 'Failed';
   }
   return run.state === 'Progressing'

@@ -2,7 +2,8 @@ import { minutesAgo } from '@promotions/testkit/snapshots';
 import { FreightStatus, StageRun, StageTask, TaskState } from '../../model';
 import { at, ENTERED, stage, target } from './__testUtils__/deployed';
 import { aggregatePhase, aggregateRun } from './phase';
-import { evaluateRun, hasRunFailed } from './run';
+import { evaluateRun } from './run';
+import { hasRunFailed } from '../attempts/classifyAttempt';
 
 const NOW = new Date('2026-01-10T13:00:00.000Z');
 

@@ -207,23 +207,6 @@ export function isRunOver({ state, deploy }: StageRun): boolean {
   );
 }
 
-/**
- * Returns whether a run failed in deployment, in verification or in a blocking
- * promotion task. A superseded run keeps its phase results. If it was
- * superseded during a rerun and never verified, it had already failed.
- *
- * @param status - The freight's status.
- */
-export function hasRunFailed(run: StageRun, status: FreightStatus): boolean {
-  return (
-    run.state === 'Failed' ||
-    [run.deploy, run.verification, run.promotionTasks].includes('Failed') ||
-    (run.state === 'Superseded' &&
-      run.round > 1 &&
-      !isVerifiedIn(status, run.stage))
-  );
-}
-
 /** The tasks that a stage declares for a phase. */
 export function declaredTasks(
   stage: Stage,

@@ -4,7 +4,7 @@ import {
   StageRun,
   TargetReport,
 } from '../../model';
-import { failedPhase, hasPassed } from '../lifecycle';
+import { hasPassed } from '../lifecycle';
 import { hasRolloutFailed } from '../steps/landing';
 import { reportAbout } from '../../serving';
 import {
@@ -21,6 +21,7 @@ import {
   Release,
 } from './releases';
 import { StageRecords } from './stageRecords';
+import { classifyAttempt } from '../attempts/classifyAttempt';
 
 /** Something that fails in a stage now. It says nothing about the cause. */
 export interface Failure extends Pick<RollbackEvidence, 'cause' | 'since'> {
@@ -42,12 +43,6 @@ export interface Failure extends Pick<RollbackEvidence, 'cause' | 'since'> {
 }
 
 type Found = Omit<Failure, 'checks' | 'isOlder'>;
-
-const CAUSES = {
-  deploy: 'deployment',
-  verification: 'verification',
-  promotionTasks: 'tasks',
-} as const;
 
 /** Lists the failures of a stage: of runs, of promotions, of health, and to apply git. */
 export function listFailures(records: StageRecords): Failure[] {
@@ -85,15 +80,6 @@ export function listFailures(records: StageRecords): Failure[] {
 export function findStart({ since, checks, isOlder }: Failure): string {
   const older = isOlder ? checks.map(it => it.unhealthySince ?? it.since) : [];
   return [since, ...older].sort()[0];
-}
-
-/** A run that a user aborted is not a failure. */
-export function hasFailedByItself(run: StageRun | undefined): boolean {
-  return (
-    run !== undefined &&
-    run.abortedBy === undefined &&
-    failedPhase(run) !== undefined
-  );
 }
 
 /** Whether the deployment tool cannot apply a change that came after the release. */
@@ -140,9 +126,10 @@ function findRunFailure(
     [time, run.redeployment?.at ?? run.startedAt].sort()[1];
   // If a new attempt fails too, the failure counts from the first.
   const [firstAt] = reports.flatMap(it => it.failedSince ?? []).sort();
-  if (run.state === 'Failed' && hasFailedByItself(run)) {
+  const failure = classifyAttempt({ run });
+  if (run.state === 'Failed' && failure?.isAborted === false) {
     const { finishedAt: since = run.startedAt, message } = run;
-    const cause = CAUSES[failedPhase(run)!];
+    const cause = failure.what;
     const failed = { release, state: 'failed' as const, since, message };
     return cause === 'deployment'
       ? {
@@ -184,7 +171,11 @@ function findPromotionFailure(
   release: Release,
 ): Found | undefined {
   const { promotion, landing, state } = release;
-  if (!promotion || state !== 'interrupted' || promotion.phase === 'Aborted') {
+  if (
+    !promotion ||
+    state !== 'interrupted' ||
+    !classifyAttempt({ promotion })
+  ) {
     return undefined;
   }
   const { finishedAt: since = promotion.createdAt, message } = promotion;

@@ -84,7 +84,9 @@ export function findLatestRelease(records: StageRecords, origin?: string) {
 }
 
 /** Returns the release that may be changing what the targets run right now. */
-export function findRollout(records: StageRecords): Release | undefined {
+export function findDeployingRelease(
+  records: StageRecords,
+): Release | undefined {
   return listOpenReleases(records).find(
     ({ run, pullRequests }) =>
       (!run || run.deploy === 'Progressing') && pullRequests.length === 0,

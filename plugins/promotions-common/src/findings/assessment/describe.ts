@@ -156,7 +156,8 @@ export function withContext(finding: Draft, facts: StageFacts): Draft {
         ...finding,
         cause: {
           ...cause,
-          ...(brief && { brief }),
+          // This summary is about the stage, and not about one target.
+          ...(brief && { brief, target: undefined }),
           message: message.filter(Boolean).join(' '),
         },
       }

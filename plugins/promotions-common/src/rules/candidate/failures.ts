@@ -1,6 +1,6 @@
 import { rolledBackIds, freightById } from '../lookup/lists';
 import { SnapshotIndex, snapshotIndex } from '../lookup/SnapshotIndex';
-import { failedPhase, hasRunFailed } from '../../execution/lifecycle';
+import { hasRunFailed, classifyAttempt } from '../../execution/lifecycle';
 import {
   FreightWithStatus,
   PipelineSnapshot,
@@ -72,7 +72,7 @@ function failureOf(
     return undefined;
   }
   const run = index.newestRun(stage.name, freight.id);
-  if (attempt && attempt.phase !== 'Succeeded') {
+  if (attempt && classifyAttempt({ promotion: attempt })) {
     const at = attempt.finishedAt ?? attempt.createdAt;
     // Freight can also be deployed without a promotion.
     if (!run || compareInstants(run.startedAt, at) <= 0) {
@@ -111,17 +111,11 @@ function rollbackOf(
     : undefined;
 }
 
-const PHASE_LABELS = {
-  deploy: 'deployment',
-  verification: 'verification',
-  promotionTasks: 'tasks',
-} as const;
-
 function failureOfRun(index: SnapshotIndex, run: StageRun): StageFailure {
   // A run that was superseded during reverification had already failed.
-  const phase = failedPhase(run) ?? 'verification';
+  const { what = 'verification' } = classifyAttempt({ run }) ?? {};
   const url =
-    phase === 'deploy'
+    what === 'deployment'
       ? index.snapshot.targets.find(
           target =>
             target.stage === run.stage &&
@@ -135,7 +129,7 @@ function failureOfRun(index: SnapshotIndex, run: StageRun): StageFailure {
     at: run.finishedAt ?? run.startedAt,
     ...(run.promotionId !== undefined && { promotionId: run.promotionId }),
     runId: run.id,
-    what: PHASE_LABELS[phase],
+    what,
     message: run.message,
     ...(url !== undefined && { url }),
   };

@@ -3,15 +3,14 @@ import {
   isInGroup,
   outsideChangeIn,
   sentence,
-  splitSentences,
-  withCause,
+  firstSentence,
 } from '@promotions/backstage-plugin-promotions-common/pages';
 import { hasKind } from '../../model/findings';
 import { heldText } from '../../model/heldVersions';
 import { useTexts } from '../../texts/useTexts';
 import { CommitHash } from '../../ui';
 import { useFindingSentence } from '../../ui/useFindingTexts';
-import { findRemainingCause } from '../board/agreement';
+import { isCauseShown } from '../board/agreement';
 import { Message } from './Message';
 import { CardPartProps } from './props';
 import styles from './StageCard.module.css';
@@ -52,16 +51,11 @@ export function IncidentSentence(
       </p>
     );
   }
-  const remaining = findRemainingCause(stage, finding);
-  if (remaining === '' && !needsTitle(finding)) {
+  const isShown = isCauseShown(stage, finding);
+  if (isShown && !needsTitle(finding)) {
     return null;
   }
-  const message = summarizeCause(
-    remaining === undefined
-      ? finding
-      : { ...finding, cause: { message: remaining } },
-    props.targets,
-  );
+  const message = isShown ? undefined : summarizeCause(finding, props.targets);
   const text =
     message && !needsTitle(finding)
       ? sentence(message)
@@ -70,17 +64,11 @@ export function IncidentSentence(
 }
 
 function summarizeCause(finding: Finding, targets: string[]) {
-  const { brief, message = '' } = finding.cause;
+  const { brief, target, message = '' } = finding.cause;
   // Its later sentences say why that version is bad, and what deploys it.
   if (hasKind(finding, 'badVersionInGit')) {
     return message;
   }
-  const target = targets.find(name => message.startsWith(`${name}: `));
-  const [first, second] = splitSentences(
-    target ? message.slice(target.length + 2) : message,
-  );
-  // A stall begins with its duration, and then says what it waits for.
-  return isInGroup(finding, 'stall') && second
-    ? withCause(first.replace(/\.$/, ''), second)
-    : (brief ?? first);
+  const text = brief ?? firstSentence(message);
+  return target && !targets.includes(target) ? `${target}: ${text}` : text;
 }

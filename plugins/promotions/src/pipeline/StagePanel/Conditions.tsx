@@ -6,7 +6,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   findingsOf,
-  omitKnownFacts,
+  quotesCondition,
 } from '@promotions/backstage-plugin-promotions-common/pages';
 import { useTexts } from '../../texts/useTexts';
 import { conditionResult, otherFreightOf } from '../../model/tones';
@@ -91,7 +91,11 @@ function ConditionRow(props: {
       )}
       <ConditionReason
         reason={condition.reason}
-        message={omitKnownFacts(condition.message, findingsOf(stage))}
+        message={
+          findingsOf(stage).some(it => quotesCondition(it, condition))
+            ? undefined
+            : condition.message
+        }
       />
       <p className={styles.hint}>
         {t('panel.changed')} <RelativeTime at={condition.lastTransitionAt} />

@@ -5,7 +5,6 @@ import {
 import {
   findDecidingTarget,
   findingsOf,
-  splitSentences,
 } from '@promotions/backstage-plugin-promotions-common/pages';
 import { listShownCanaries } from '../../model/canaries';
 import { TargetVersions } from '../../model/serving';
@@ -33,26 +32,14 @@ export function findShownIncoming(stage: BoardStage): Incoming | undefined {
     : undefined;
 }
 
-/**
- * Returns what a finding's cause adds to the line below the headline, which may
- * be nothing. Undefined if that line does not describe the finding.
- */
-export function findRemainingCause(
+/** Whether the line below the headline already gives the cause of a finding. */
+export function isCauseShown(
   stage: BoardStage,
-  { kind, freight, cause: { message = '' } }: Finding,
-): string | undefined {
-  if (kind === 'notSynced') {
-    return '';
-  }
-  const incoming = findShownIncoming(stage);
-  if (!incoming?.workload) {
-    return undefined;
-  }
-  // A stored message can have an earlier count of the pods.
-  const all = splitSentences(message);
-  const others = all.filter(it => !it.includes(`${incoming.workload} has `));
-  const isAboutIt =
-    others.length < all.length ||
-    (kind === 'deploying' && freight.includes(incoming.freight ?? ''));
-  return isAboutIt ? others.join(' ') : undefined;
+  { kind, cause }: Finding,
+): boolean {
+  return (
+    kind === 'notSynced' ||
+    (cause.workload !== undefined &&
+      cause.workload === findShownIncoming(stage)?.workload)
+  );
 }

@@ -1,7 +1,7 @@
 import {
   hasPassed,
   findAlertDelay,
-  findRollout,
+  findDeployingRelease,
   listHealthFailures,
   listOpenReleases,
   Release,
@@ -22,6 +22,7 @@ import {
   readServing,
 } from '@promotions/backstage-plugin-promotions-common/internal';
 import { Condition } from '@promotions/backstage-plugin-promotions-common';
+import { causeInTarget } from '../causes';
 
 /** Reasons of `Unknown` for states that somebody has chosen. */
 const INTENDED = ['Suspended', 'OtherRevision'];
@@ -89,18 +90,10 @@ function reportedLosses(facts: StageFacts): Draft[] {
       ? draft('unhealthy', {
           freight: currentIds(facts),
           since,
-          cause: { message: withTarget(facts, target, message) },
+          cause: causeInTarget(facts, target, message),
         })
       : [];
   });
-}
-
-function withTarget(
-  facts: StageFacts,
-  target: string | undefined,
-  text: string,
-) {
-  return target && facts.targets.length > 1 ? `${target}: ${text}` : text;
 }
 
 /** Joins the findings of one kind. The first to need a person describes them. */
@@ -122,7 +115,7 @@ function relateToRelease(
   since: string,
 ): Loss {
   const health = targetHealth(condition);
-  const rolling = findRollout(facts);
+  const rolling = findDeployingRelease(facts);
   const release = [
     rolling,
     ...listOpenReleases(facts).filter(it => it.run),
@@ -254,12 +247,15 @@ function causeOf(facts: StageFacts, condition: Condition): Draft['cause'] {
   const { type, status, target, message, reason, diagnosis } = condition;
   const system = diagnosis?.outage;
   const text = message ?? reason ?? `${type} is ${status}`;
-  const named = withTarget(facts, target, text);
+  const named = causeInTarget(facts, target, text);
   const isNew = status !== 'False' && !condition.healthyUntil;
   return {
     // The finding of the outage has its message.
     ...(!system && {
-      message: isNew ? `${sentence(named)} It has never been healthy.` : named,
+      ...named,
+      message: isNew
+        ? `${sentence(named.message)} It has never been healthy.`
+        : named.message,
     }),
     conditions: [{ type, target }],
     system,

@@ -3,7 +3,7 @@ import {
   driftedTargets,
   outsideChangeIn,
   outsideChangeMessage,
-  findRollout,
+  findDeployingRelease,
   listReleases,
   targetHealth,
   Check,
@@ -56,7 +56,7 @@ export const checkDrift: Check = facts => {
   const drifted = driftedTargets(facts);
   // Targets run another version until a rollout reaches them.
   const isExpected =
-    (findRollout(facts) && !isUndoneOnTarget(facts)) ||
+    (findDeployingRelease(facts) && !isUndoneOnTarget(facts)) ||
     awaitsParent(facts) ||
     isDeployedLate(facts) ||
     drifted.every(({ report }) => isBeingKept(facts, report.freight));

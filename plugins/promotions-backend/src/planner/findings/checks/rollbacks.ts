@@ -3,7 +3,7 @@ import {
   MAX_RELEASE_AGE_MS,
   newestStartedFirst,
   sentence,
-  splitSentences,
+  firstSentence,
   withCause,
   toMillis,
   isPresentRollback,
@@ -78,7 +78,7 @@ function describeEvidence(evidence: RollbackEvidence | undefined) {
   const { cause, condition, detail = '' } = evidence ?? {};
   return cause === 'health'
     ? withCause('It was unhealthy', condition?.message)
-    : splitSentences(detail).at(0);
+    : firstSentence(detail) || undefined;
 }
 
 /** Reports that a rollback was called off, and nothing speaks against its version any more. */

@@ -14,6 +14,7 @@ import {
   StageFacts,
   objectionIn,
 } from '@promotions/backstage-plugin-promotions-common/internal';
+import { causeInTarget } from '../causes';
 
 /** Reports pods that crash or cannot start, before any deadline has failed their version. */
 export const checkFailingPods: Check = facts => {
@@ -25,13 +26,12 @@ export const checkFailingPods: Check = facts => {
   const release = listOpenReleases(facts).find(it =>
     it.subject.freight.includes(incoming.freight ?? ''),
   );
-  const place = facts.targets.length > 1 ? `${target}: ` : '';
   return release
     ? [
         draft('podsFailing', {
           ...release.subject,
           since: release.since,
-          cause: { message: `${place}${describePods(incoming)}` },
+          cause: causeInTarget(facts, target, describePods(incoming) ?? ''),
         }),
       ]
     : [];

@@ -2,7 +2,7 @@ import {
   findExpectedWait,
   findBlocker,
   findLeftOpen,
-  findRollout,
+  findDeployingRelease,
   listOpenReleases,
   listReleases,
   Release,
@@ -34,7 +34,7 @@ export const checkStalls: Check = facts =>
       ? draft(isRollback ? 'rollbackStalled' : 'stalled', {
           ...subject,
           since: stall.since,
-          cause: { message: stall.message },
+          cause: { message: stall.message, brief: stall.brief },
         })
       : [];
   });
@@ -183,7 +183,7 @@ function waitsOf(
  * commit before its parent applied it. Once the release stalls, that is drift.
  */
 export function awaitsParent(facts: StageFacts): boolean {
-  const rollout = findRollout(facts);
+  const rollout = findDeployingRelease(facts);
   const drifted = driftedTargets(facts);
   return (
     rollout !== undefined &&

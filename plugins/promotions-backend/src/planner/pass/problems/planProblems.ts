@@ -10,6 +10,8 @@ import {
   stallOf,
   isArtifactWait,
   isOpen,
+  withCause,
+  firstSentence,
 } from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   formatDuration,
@@ -227,15 +229,15 @@ function assessStall(
   }
   // Fixed intervals, so that a pass without changes writes nothing.
   const every = wait ? Math.min(deadline, STALLED_STEP_POLL_MS) : deadline;
+  const duration = `No progress for over ${formatDuration(deadline)}`;
   const next = nowMs + every - ((nowMs - dueAt) % every);
   return {
     ...(!isDeploying(release) && !release.obstacle && { recheckAtMs: next }),
     problem: wait && {
       kind: 'stalled',
       since: toInstant(dueAt),
-      message: `No progress for over ${formatDuration(deadline)}. ${
-        wait.message
-      }`,
+      message: `${duration}. ${wait.message}`,
+      brief: withCause(duration, firstSentence(wait.message)),
       advice: fillIn(ACTIONS[wait.check], {
         stage: release.stage.name,
         who: 'an administrator',

@@ -6,6 +6,7 @@ import {
   PipelineSnapshot,
   SettledEvent,
   withRollbackMarks,
+  predatesPause,
 } from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   Override,
@@ -89,9 +90,17 @@ export function withPromotionUpdates<S extends PipelineSnapshot>(
   if (updates.length === 0) {
     return snapshot;
   }
+  const isPaused = (id: string) =>
+    snapshot.promotions.some(
+      it => it.id === id && predatesPause(it.createdAt, snapshot.pausedSince),
+    );
   const promotions = updateEach(
     snapshot.promotions,
-    updates.map(({ locks: _locks, ...update }) => update),
+    updates.map(({ locks: _locks, ...update }) =>
+      update.phase === 'Aborted' && isPaused(update.id)
+        ? { ...update, abortedByPause: true }
+        : update,
+    ),
     promotion => !hasPromotionEnded(promotion),
   );
   const ended = new Set(

@@ -1,0 +1,48 @@
+import {
+  Draft,
+  findDecidingTarget,
+  firstSentence,
+  namesCheck,
+  readServing,
+  seesWorkloads,
+  StageFacts,
+} from '@promotions/backstage-plugin-promotions-common/internal';
+
+/** Returns a cause that names its target, if the stage has several. */
+export function causeInTarget(
+  facts: StageFacts,
+  target: string | undefined,
+  text: string,
+) {
+  return target && facts.targets.length > 1
+    ? { message: `${target}: ${text}`, brief: firstSentence(text), target }
+    : { message: text };
+}
+
+/**
+ * Names the workload in a cause that is the state of the incoming version's pods.
+ * A stored message can have an earlier count of them, so a reader shows that of `serving`.
+ */
+export function withWorkload(finding: Draft, facts: StageFacts): Draft {
+  const serving = readServing(facts);
+  const { incoming, target } = findDecidingTarget(serving) ?? {};
+  const { kind, freight, cause } = finding;
+  if (!incoming?.workload) {
+    return finding;
+  }
+  const areFailing = Boolean(incoming.reason) || serving.agreement === 'failed';
+  const isAboutVersion = freight.includes(incoming.freight ?? '');
+  const isSeenByCheck = facts.health.some(
+    it =>
+      (it.target ?? target) === target &&
+      seesWorkloads(it) &&
+      namesCheck(finding, it),
+  );
+  const isAboutPods =
+    (isAboutVersion && (kind === 'deploying' || kind === 'podsFailing')) ||
+    (areFailing &&
+      (isSeenByCheck || (isAboutVersion && kind === 'deployFailed')));
+  return isAboutPods
+    ? { ...finding, cause: { ...cause, workload: incoming.workload } }
+    : finding;
+}
