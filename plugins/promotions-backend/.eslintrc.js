@@ -110,6 +110,7 @@ module.exports = layeredConfig(__dirname, {
       'snapshots',
       'administration',
       'pipelines',
+      'trains',
       'outbox',
       'history',
       'events',

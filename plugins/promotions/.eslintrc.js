@@ -7,6 +7,7 @@ module.exports = layeredConfig(__dirname, {
     'extensions',
     'fleet',
     'admin',
+    'trains',
     'pipeline',
     'metrics',
     'promotion',

@@ -42,7 +42,7 @@ export const entityPage = (
       path="/promotions"
       title="Promotions"
       if={entity =>
-        isKind('component')(entity) || isPromotionsAvailable(entity)
+        isKind(['component', 'system'])(entity) || isPromotionsAvailable(entity)
       }
     >
       <EntityPromotionsContent />

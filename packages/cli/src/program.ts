@@ -9,6 +9,7 @@ import { CliError, ExitCode } from './exitCodes';
 import { Io, print, printJson, sanitize } from './io';
 import { withServerOptions } from './server/options';
 import { VERSION_TEXT } from './version';
+import { declareTrainCommands } from './train/declare';
 
 /** Declares the commands. Import nothing heavy here: every start loads it. */
 export function createProgram(lazy: Lazy, program = new Command()): Command {
@@ -18,7 +19,10 @@ export function createProgram(lazy: Lazy, program = new Command()): Command {
     .enablePositionalOptions()
     .version(VERSION_TEXT);
 
-  for (const command of declareServerCommands(program, lazy)) {
+  for (const command of [
+    ...declareServerCommands(program, lazy),
+    ...declareTrainCommands(program, lazy),
+  ]) {
     withServerOptions(command).option('--json', 'print JSON');
   }
 

@@ -185,3 +185,4 @@ export { getStatusAction } from './service/actions/getStatus';
 export { RestoreCatchUp } from './integrations/restore/RestoreCatchUp';
 export type { EngineSnapshot } from './engine/administration/rules';
 export type { PipelineAccess } from './engine/PipelineAccess';
+export { TrainCoordinator } from './fleet/trains/TrainCoordinator';

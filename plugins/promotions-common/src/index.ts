@@ -608,3 +608,35 @@ export {
 } from './api/schemas/templates';
 export { type timelineEntryFields } from './model/timeline';
 export type { BoardCanary, boardCanaryFields } from './model/canary';
+
+// Release trains
+export {
+  type ApproveTrainRequest,
+  type ContinueTrainRequest,
+  type CreateTrainRequest,
+  type RollBackTrainRequest,
+  type Train,
+  type TrainMember,
+  type TrainPlan,
+  type TrainPlanRow,
+  type TrainQuery,
+  type TrainRequest,
+  type approveTrainFields,
+  type continueTrainFields,
+  type createTrainFields,
+  type rollBackTrainFields,
+  type trainFields,
+  type trainMemberFields,
+  type trainPlanFields,
+  type trainPlanRowFields,
+  type trainQueryFields,
+  type trainRequestFields,
+} from './api/schemas/train';
+export {
+  type TrainMemberState,
+  type TrainName,
+  type TrainState,
+  type trainMemberStateSchema,
+  type trainNameFields,
+  type trainStateSchema,
+} from './model/train';

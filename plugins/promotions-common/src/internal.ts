@@ -1021,3 +1021,22 @@ export {
   hasFailedByItself,
   hasRunFailed,
 } from './execution/attempts/classifyAttempt';
+export { describeForwardOnly } from './model/stageRole';
+export {
+  isTrainOpen,
+  MAX_TRAIN_MEMBERS,
+  type TrainMembership,
+} from './model/train';
+export {
+  assessTrain,
+  type MemberDoubt,
+  type MemberFacts,
+  type TrainAssessment,
+} from './rules/trains/assessTrain';
+export {
+  findMembership,
+  isMetAtTurn,
+  isSameFreight,
+  lacksTurn,
+} from './rules/trains/membership';
+export { hasLanded } from './execution/attempts/hasLanded';

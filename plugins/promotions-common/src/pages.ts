@@ -162,3 +162,6 @@ export { scheduleProblem } from './windows/problems';
 export { windowWarnings } from './windows/warnings';
 export { REQUIREMENT_TRAITS } from './model/gates';
 export { failedPhase } from './execution/attempts/classifyAttempt';
+export { isTrainOpen, MAX_TRAIN_MEMBERS } from './model/train';
+export { hasLanded } from './execution/attempts/hasLanded';
+export { isSameFreight } from './rules/trains/membership';

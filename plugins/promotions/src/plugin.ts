@@ -22,6 +22,8 @@ import {
   softwareTemplateRouteRef,
   templatesRouteRef,
   versionsRouteRef,
+  trainRouteRef,
+  trainsRouteRef,
 } from './routes';
 
 /**
@@ -36,6 +38,8 @@ export const promotionsPlugin = createFrontendPlugin({
   routes: {
     root: rootRouteRef,
     run: runRouteRef,
+    trains: trainsRouteRef,
+    train: trainRouteRef,
     versions: versionsRouteRef,
     approvals: approvalsRouteRef,
     calendar: calendarRouteRef,

@@ -13,6 +13,17 @@ export const runRouteRef = createSubRouteRef({
   path: '/runs/:id',
 });
 
+export const trainsRouteRef = createSubRouteRef({
+  parent: rootRouteRef,
+  path: '/trains',
+});
+
+/** The page of one release train. */
+export const trainRouteRef = createSubRouteRef({
+  parent: rootRouteRef,
+  path: '/trains/:id',
+});
+
 export const versionsRouteRef = createSubRouteRef({
   parent: rootRouteRef,
   path: '/versions',

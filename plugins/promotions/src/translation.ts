@@ -19,6 +19,7 @@ import { promotionTexts } from './texts/promotion';
 import { retryTexts } from './texts/retry';
 import { stageTexts } from './texts/stage';
 import { templateTexts } from './texts/templates';
+import { trainTexts } from './texts/trains';
 
 /**
  * Translation reference with all messages of the plugin.
@@ -48,5 +49,6 @@ export const promotionsTranslationRef = createTextsRef({
     ...generatedTexts,
     ...historyTexts,
     ...inboxTexts,
+    ...trainTexts,
   },
 });

@@ -22,6 +22,7 @@ import {
   runSession,
   versionSummary,
 } from './session';
+import { table } from './table';
 
 export function run(
   [pipeline]: string[],
@@ -153,15 +154,4 @@ function otherFindings(stages: StageSummary[]): string[] {
     ].map(text => `  ${name}: ${text}`);
   });
   return lines.length > 0 ? ['', 'Also:', ...lines] : [];
-}
-
-function table(rows: string[][]): string[] {
-  const width = (column: number) =>
-    Math.max(...rows.map(row => row[column].length));
-  return rows.map(row =>
-    row
-      .map((cell, column) => cell.replace(/\s+/g, ' ').padEnd(width(column)))
-      .join('  ')
-      .trimEnd(),
-  );
 }

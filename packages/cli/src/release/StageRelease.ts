@@ -399,6 +399,7 @@ function toRequest(situation: ReleaseSituation) {
     requestOverride:
       views.some(it => requestsOverride(options, it)) || undefined,
     force: (force && needsForce) || undefined,
+    outsideTrain: (force && view.stage.train !== undefined) || undefined,
     // If a policy has promoted the version in the meantime, the backend returns
     // that promotion.
     seen: [

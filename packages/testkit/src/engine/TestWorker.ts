@@ -12,6 +12,7 @@ import {
   StepWorkerOptions,
   WakeRef,
   WorkRef,
+  TrainCoordinator,
 } from '@promotions/backstage-plugin-promotions-backend/internal';
 import { StepRunner } from '@promotions/backstage-plugin-promotions-node';
 import {
@@ -110,6 +111,7 @@ export class TestWorker {
         },
         promotion: steps('promotion'),
         task: steps('task'),
+        train: new TrainCoordinator(access),
       },
     });
   }

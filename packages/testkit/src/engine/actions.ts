@@ -1,8 +1,10 @@
 import {
   Store,
   Engine,
+  PipelineAccess,
   ReportResolver,
   WorkRef,
+  TrainCoordinator,
 } from '@promotions/backstage-plugin-promotions-backend/internal';
 import {
   IncomingDeployment,
@@ -19,6 +21,7 @@ type Outcome = 'Succeeded' | 'Failed';
 export function engineActions(parts: {
   id: string;
   store: Store;
+  access: PipelineAccess;
   engine: Engine;
   reports: ReportResolver;
   now: () => Date;
@@ -104,8 +107,12 @@ export function engineActions(parts: {
     settle: async () => {
       for (let passes = 0; passes < MAX_PASSES; passes++) {
         const due = await store.duePipelines(now(), 100);
-        if (due.length === 0) {
+        const trains = await store.dueTrains(100);
+        if (due.length + trains.length === 0) {
           return;
+        }
+        for (const trainId of trains) {
+          await new TrainCoordinator(parts.access).run(trainId);
         }
         for (const pipelineId of due) {
           await engine.reconcile(pipelineId);

@@ -88,6 +88,7 @@ import { listInvitations } from './gates/invitations';
 import { listWaits } from './gates/waits';
 import { readWorkFacts } from './promotions/workFacts';
 import { listEnvironments } from './tables/environments';
+import * as trains from './trains/trains';
 
 export * from './types';
 
@@ -204,6 +205,18 @@ export class Store {
   listRuns = this.single(runs.listRuns);
   getTask = this.read(tasks.getTask);
   listTasks = this.single(tasks.listTasks);
+
+  // Trains
+  insertTrain = this.writeWithRetry(trains.insertTrain);
+  updateTrain = this.writeWithRetry(trains.updateTrain);
+  getTrain = this.single(trains.getTrain);
+  listTrains = this.single(trains.listTrains);
+  listMemberships = this.single(trains.listMemberships);
+  listTrainPromotions = this.single(trains.listTrainPromotions);
+  readFreightOf = this.single(trains.readFreightOf);
+  dueTrains = this.single(trains.dueTrains);
+  countWakeups = this.single(trains.countWakeups);
+  settleTrain = this.single(trains.settleTrain);
 
   // Work and leases
   claimableWork = this.single(leases.claimableWork);

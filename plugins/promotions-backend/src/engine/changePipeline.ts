@@ -27,6 +27,7 @@ import { LeaseRef } from './work/leaseRef';
 import { wokenSteps } from './wokenSteps';
 import { isEnding } from '../database/tables/promotions';
 import { PipelineAccess } from './PipelineAccess';
+import { TrainFence } from '../database/types';
 
 /** Maximum number of attempts of a write that hits revision conflicts. */
 const MAX_ATTEMPTS = 25;
@@ -150,6 +151,8 @@ export async function queryPipeline<T>(
 interface ChangeOptions extends ReadOptions {
   /** The lease of the writing worker. Nothing is written once it is lost. */
   holder?: LeaseRef;
+  /** The train that the change is for. Nothing is written once it has another revision. */
+  train?: TrainFence;
   /** Returns the result without writing anything. */
   dryRun?: boolean;
   /** A snapshot that the caller has just read, for the first attempt. */
@@ -174,7 +177,14 @@ export async function changePipeline<T>(
   access: PipelineAccess,
   pipelineId: string,
   decide: Decide<T>,
-  { holder, dryRun, initial, recheckSetup, ...options }: ChangeOptions = {},
+  {
+    holder,
+    train,
+    dryRun,
+    initial,
+    recheckSetup,
+    ...options
+  }: ChangeOptions = {},
 ): Promise<T> {
   for (let attempt = 1; ; attempt++) {
     let stored =
@@ -239,6 +249,8 @@ export async function changePipeline<T>(
             ? []
             : after.pipeline.stages.map(it => it.name),
           holder,
+          train,
+          trainsWoken: isUnchanged ? [] : listAffectedTrains(before, changes),
           wakeAt,
           restsUntil,
         },
@@ -273,6 +285,18 @@ export async function changePipeline<T>(
       await pauseAfterConflict(attempt);
     }
   }
+}
+
+/** An undo has no membership in a stage that another train has, so its promotions wake it too. */
+function listAffectedTrains(
+  before: EngineSnapshot,
+  { promotions = [], trainMembers = [] }: PipelineChanges,
+): string[] {
+  const records = [
+    ...(before.trainMembers ?? []),
+    ...[...trainMembers, ...promotions].map(it => it.after),
+  ];
+  return [...new Set(records.flatMap(it => it?.trainId ?? []))];
 }
 
 /** Starts to reread the outdated inputs of the promotions that would start. */

@@ -44,6 +44,7 @@ export class InProcessQueue implements WorkQueue {
       pipeline: pool(handlers.pipeline),
       promotion: pool(handlers.promotion),
       task: pool(handlers.task),
+      train: pool(handlers.train),
     };
     this.#scanner.start(due);
   }

@@ -1,12 +1,13 @@
 import { Store } from '../database/Store';
 import { DueWork } from './WorkQueue';
 
-/** Reads due pipelines, promotions and tasks from the store. */
+/** Reads due pipelines, trains, promotions and tasks from the store. */
 export function dueWork(
   store: Pick<
     Store,
     | 'postponeWakeUps'
     | 'duePipelines'
+    | 'dueTrains'
     | 'nextWakeAt'
     | 'claimableWork'
     | 'nextWorkAt'
@@ -15,12 +16,14 @@ export function dueWork(
   return {
     due: async (now, limit) => {
       await store.postponeWakeUps(now);
-      const [pipelines, work] = await Promise.all([
+      const [pipelines, trains, work] = await Promise.all([
         store.duePipelines(now, limit),
+        store.dueTrains(limit),
         store.claimableWork(now, limit),
       ]);
       return [
         ...pipelines.map(id => ({ kind: 'pipeline' as const, id })),
+        ...trains.map(id => ({ kind: 'train' as const, id })),
         ...work,
       ];
     },

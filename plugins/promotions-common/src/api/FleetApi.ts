@@ -25,6 +25,16 @@ import {
   TemplateSummary,
   TemplateVersion,
 } from './schemas/templates';
+import {
+  ApproveTrainRequest,
+  ContinueTrainRequest,
+  CreateTrainRequest,
+  RollBackTrainRequest,
+  Train,
+  TrainPlan,
+  TrainQuery,
+  TrainRequest,
+} from './schemas';
 
 /**
  * The REST API operations that span many pipelines. They throw the same errors
@@ -41,6 +51,20 @@ export interface FleetApi {
   findCommits(query: CommitQuery): Promise<Page<CommitHit>>;
   /** Read-only. Apply each row with the operation for a single pipeline. */
   planBulk(query: BulkQuery): Promise<{ items: BulkRow[] }>;
+  // Release trains
+  listTrains(query?: TrainQuery): Promise<Page<Train>>;
+  previewTrain(request: TrainRequest): Promise<TrainPlan>;
+  createTrain(
+    request: CreateTrainRequest,
+    options?: { idempotencyKey?: string },
+  ): Promise<Train>;
+  getTrain(trainId: string): Promise<Train>;
+  approveTrain(trainId: string, request: ApproveTrainRequest): Promise<Train>;
+  continueTrain(trainId: string, request: ContinueTrainRequest): Promise<Train>;
+  withdrawTrain(trainId: string): Promise<Train>;
+  previewTrainRollback(trainId: string): Promise<TrainPlan>;
+  /** Returns the train that rolls it back. */
+  rollBackTrain(trainId: string, request: RollBackTrainRequest): Promise<Train>;
   // Delivery metrics
   getDeliveryMetrics(query?: DeliveryQuery): Promise<DeliveryMetrics>;
   listDeployments(query?: DeploymentQuery): Promise<Page<Deployment>>;

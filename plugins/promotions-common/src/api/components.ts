@@ -28,6 +28,7 @@ import { conditionTransitionPageSchema } from './operations/stages';
 import * as model from '../model';
 import * as schemas from './schemas';
 import { errorSchema, refusedSchema } from './schemas/errors';
+import { trainPageSchema } from './operations/trains';
 
 const namedSchemas: Record<string, z.ZodType> = {
   ApproveRequest: schemas.approveSchema,
@@ -80,6 +81,14 @@ const namedSchemas: Record<string, z.ZodType> = {
   FreightRequest: model.freightRequestSchema,
   FreightWithStatus: model.freightWithStatusSchema,
   Gate: model.gateSchema,
+  Train: schemas.trainSchema,
+  TrainPage: trainPageSchema,
+  TrainPlan: schemas.trainPlanSchema,
+  TrainRequest: schemas.trainRequestSchema,
+  CreateTrainRequest: schemas.createTrainSchema,
+  ApproveTrainRequest: schemas.approveTrainSchema,
+  ContinueTrainRequest: schemas.continueTrainSchema,
+  RollBackTrainRequest: schemas.rollBackTrainSchema,
   Hold: model.holdSchema,
   InboxItem: schemas.inboxItemSchema,
   InboxPage: inboxPageSchema,

@@ -116,6 +116,7 @@ export function normalizeStage(
       ...(promotion.maxAutoChange && {
         maxAutoChange: promotion.maxAutoChange,
       }),
+      ...(promotion.forwardOnly && { forwardOnly: true }),
       ...(promotion.forEachTarget && { forEachTarget: true }),
       ...(promotion.together && { together: true }),
     },

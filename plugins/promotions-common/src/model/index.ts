@@ -36,3 +36,4 @@ export * from './appended';
 export * from './failure';
 export * from './templates';
 export * from './actors';
+export * from './train';

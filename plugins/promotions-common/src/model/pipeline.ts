@@ -294,6 +294,8 @@ export interface Stage {
     steps: StepDefinition[];
     /** Policies never start a promotion into this stage. */
     manual: boolean;
+    /** The stage has no way back, as a database migration has none. */
+    forwardOnly?: boolean;
     /** Largest version change that policies promote into this stage. */
     maxAutoChange?: 'patch' | 'minor';
     /** Whether the steps run once per target, in order. */

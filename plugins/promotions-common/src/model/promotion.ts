@@ -230,6 +230,8 @@ export const promotionFields = {
     .describe(
       'With `sourceHead`, the commits that it renders, by repository and branch. They were the heads at the request.',
     ),
+  trainId: text.optional().describe('The train that it is a member of.'),
+  trainTitle: text.optional(),
   retryOf: text.optional().describe('Id of the promotion that it retries.'),
   retryStart: retryStartSchema
     .optional()

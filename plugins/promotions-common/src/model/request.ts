@@ -29,6 +29,11 @@ export const requestStatusFields = {
     .describe(
       'Set while it waits only because its version fails in an earlier stage. A user can start it.',
     ),
+  awaitsTurn: flag
+    .optional()
+    .describe(
+      'Set while it has met all that it can, and waits for its turn in a train.',
+    ),
   declined: z.object({ by: text, comment: text.optional() }).optional(),
   renewedAt: timestamp.optional().describe('When it was requested again.'),
   hadProblem: flag

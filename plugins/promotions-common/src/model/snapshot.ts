@@ -36,6 +36,7 @@ import {
   TaskAuthorization,
 } from './stage';
 import { PendingEvent } from './event';
+import { TrainMembership } from './train';
 
 /** The automatic promotion setting of one stage, resolved from the policies. */
 export interface AutoPromotion {
@@ -131,6 +132,8 @@ export interface PipelineSnapshot {
   targets: TargetState[];
   conditions: Condition[];
   holds: Hold[];
+  /** The stages that are in an open train. Optional. Defaults to none. */
+  trainMembers?: TrainMembership[];
   /** Each stage's desired state in git. */
   desiredStates: StoredDesiredState[];
   /** The findings that were notified. Without it, a pass notifies none. */

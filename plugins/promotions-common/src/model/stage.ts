@@ -435,10 +435,10 @@ export const holdFields = {
     .optional()
     .describe('Set if a change outside Promotions paused the automation.'),
   after: z
-    .enum(['rollback', 'outsideChange'])
+    .enum(['rollback', 'outsideChange', 'train'])
     .optional()
     .describe(
-      "Set if a user's promotion paused the automation while recovering from this.",
+      "Set if a train paused the automation, or a user's promotion did while recovering from this.",
     ),
   explicit: flag
     .optional()

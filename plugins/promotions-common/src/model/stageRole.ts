@@ -23,3 +23,8 @@ export function withDescribingSteps(stage: Stage): Stage {
     ? { ...stage, promotion: { ...promotion, steps: external.steps } }
     : stage;
 }
+
+/** Explains why a stage with `forwardOnly` is not rolled back. */
+export function describeForwardOnly({ name }: Pick<Stage, 'name'>): string {
+  return `${name} only moves forward. Promote a fix.`;
+}

@@ -16,9 +16,9 @@ export const promotionsEntityContent = EntityContentBlueprint.make({
     group: 'deployment',
     // For a component without a pipeline, the tab explains how to add one.
     filter: entity =>
-      entity.kind === 'Component' || isPromotionsAvailable(entity),
-    loader: () =>
-      import('../pipeline/PromotionsTab').then(m => <m.PromotionsTab />),
+      ['Component', 'System'].includes(entity.kind) ||
+      isPromotionsAvailable(entity),
+    loader: () => import('../fleet/EntityTab').then(m => <m.EntityTab />),
   },
 });
 

@@ -12,6 +12,8 @@ import {
   runRouteRef,
   templatesRouteRef,
   versionsRouteRef,
+  trainRouteRef,
+  trainsRouteRef,
 } from '../routes';
 import { ApprovalsPage } from '../promotion/ApprovalsPage';
 import { MetricsPage } from '../metrics';
@@ -25,6 +27,7 @@ import { PoliciesPage } from '../admin/PoliciesPage';
 import { PromotionPage } from '../promotion/PromotionPage';
 import { TemplatesPage } from '../admin/TemplatesPage';
 import { VersionsPage } from './VersionsPage';
+import { TrainList, TrainPage } from '../trains';
 
 /** Routes of the standalone pages under the plugin's root path. */
 export function Router() {
@@ -33,6 +36,7 @@ export function Router() {
       <Route element={<FleetPage />}>
         <Route index element={<Overview />} />
         <Route path={approvalsRouteRef.path} element={<ApprovalsPage />} />
+        <Route path={trainsRouteRef.path} element={<TrainList />} />
         <Route path={versionsRouteRef.path} element={<VersionsPage />} />
         <Route path={calendarRouteRef.path} element={<CalendarPage />} />
         <Route path={changeLogRouteRef.path} element={<ChangeLogPage />} />
@@ -47,6 +51,7 @@ export function Router() {
         />
       </Route>
       <Route path={runRouteRef.path} element={<PromotionPage />} />
+      <Route path={trainRouteRef.path} element={<TrainPage />} />
       <Route path="*" element={<NotFoundErrorPage />} />
     </Routes>
   );

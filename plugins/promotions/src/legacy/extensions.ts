@@ -33,13 +33,13 @@ export const PromotionsPage = promotionsPlugin.provide(
 );
 
 /**
- * Entity tab that shows the entity's pipelines.
+ * Entity tab that shows the entity's pipelines, and a System's trains.
  *
  * @public
  */
 export const EntityPromotionsContent = promotionsPlugin.provide(
   lazyExtension('EntityPromotionsContent', () =>
-    import('../pipeline/PromotionsTab').then(m => m.PromotionsTab),
+    import('../fleet/EntityTab').then(m => m.EntityTab),
   ),
 );
 

@@ -15,6 +15,8 @@ import {
   softwareTemplateRouteRef,
   templatesRouteRef,
   versionsRouteRef,
+  trainRouteRef,
+  trainsRouteRef,
 } from '../routes';
 
 /**
@@ -28,6 +30,8 @@ export const promotionsPlugin = createPlugin({
   routes: {
     root: convertLegacyRouteRef(rootRouteRef),
     run: convertLegacyRouteRef(runRouteRef),
+    trains: convertLegacyRouteRef(trainsRouteRef),
+    train: convertLegacyRouteRef(trainRouteRef),
     versions: convertLegacyRouteRef(versionsRouteRef),
     approvals: convertLegacyRouteRef(approvalsRouteRef),
     calendar: convertLegacyRouteRef(calendarRouteRef),

@@ -188,8 +188,20 @@ function outcomeOf(work: LoggedWork): ChangeLogEntry['outcome'] {
   return isUnfinished(work.task) ? 'Running' : 'Aborted';
 }
 
-function promotionRequest({ requestedBy, reason, decision }: Promotion) {
-  return { actor: requestedBy, reason, ...clearanceOf(decision) };
+function promotionRequest(promotion: Promotion) {
+  const {
+    requestedBy,
+    reason,
+    decision,
+    trainId: id,
+    trainTitle: title = '',
+  } = promotion;
+  return {
+    actor: requestedBy,
+    reason,
+    train: id ? { id, title } : undefined,
+    ...clearanceOf(decision),
+  };
 }
 
 /** Returns the overrides that let a promotion merge, which its decision predates. */

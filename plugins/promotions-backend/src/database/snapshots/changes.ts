@@ -33,6 +33,7 @@ import { appendTransitions } from '../conditions/transitions';
 import { saveWaits } from '../gates/waits';
 import { changesVersions } from '../conditions/watchRevision';
 import { PipelineRow } from '../tables/pipelines';
+import { wakeTrains } from '../trains/trains';
 
 /**
  * Writes the changes that were decided from the given revision. The pipeline
@@ -87,6 +88,7 @@ export async function applyChanges(
     now,
     woken.filter(other => other !== id),
   );
+  await wakeTrains(tx, changes.trainsWoken ?? [], changes.train);
   const isDueAgain = woken.includes(id) || isReached(changes.wakeAt, now);
   const { stepsWoken = [] } = changes;
   markDue(tx, [

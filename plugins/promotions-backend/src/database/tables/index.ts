@@ -24,6 +24,7 @@ import { targets } from './targets';
 import { taskAuthorizations } from './taskAuthorizations';
 import { tasks } from './tasks';
 import { waits } from './waits';
+import { trainMembers } from './trainMembers';
 
 /**
  * Facts about stages. Each has a snapshot list of the same name, and is read
@@ -39,6 +40,7 @@ const FACTS = {
   incidents,
   overrides,
   taskAuthorizations,
+  trainMembers,
 };
 
 /** All tables that store a pipeline snapshot. */

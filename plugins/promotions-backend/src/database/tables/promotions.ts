@@ -34,6 +34,8 @@ export const promotions = new Table<Omit<Promotion, 'outcome' | 'made'>>({
     rollback: json('rollback_details'),
     sourceHead: flag('source_head'),
     sourceCommits: json('source_commits'),
+    trainId: text('train_id'),
+    trainTitle: text('train_title'),
     retryOf: text('retry_of'),
     retryStart: json('retry_start'),
     desiredState: text('desired_state'),

@@ -14,6 +14,7 @@ import { ReleasedVersion } from '../../planner/delivery/releases';
 import { Alert } from './outboxMessages';
 import type { TableChanges } from '../tables';
 import { WorkRef } from './work';
+import { TrainFence } from './trains';
 
 /**
  * The difference between a pipeline as it was read and its new state; see
@@ -69,6 +70,10 @@ export interface PipelineChanges extends TableChanges {
    * it has been lost.
    */
   holder?: { ref: WorkRef; fence: number };
+  /** All changes fail with `TrainChangedError` if this train has another revision. */
+  train?: TrainFence;
+  /** IDs of the trains whose coordinator must run. */
+  trainsWoken?: string[];
   /**
    * When the pipeline is next due. Null clears the wake-up time; undefined
    * leaves it unchanged.

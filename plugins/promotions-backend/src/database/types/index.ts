@@ -7,3 +7,4 @@ export * from './history';
 export * from './jobs';
 export * from './pipelines';
 export * from './work';
+export * from './trains';

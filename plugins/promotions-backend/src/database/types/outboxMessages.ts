@@ -5,6 +5,7 @@ import {
   TimelineData,
   TimelineKind,
   TypedTimelineEntry,
+  NotificationKind,
 } from '@promotions/backstage-plugin-promotions-common/internal';
 import { FindingNotification, Resolution } from '../../planner/pass/incidents';
 
@@ -51,6 +52,12 @@ interface AlertData {
   'stage.rolledBack': undefined;
   'stage.stalled': undefined;
   'stage.unhealthy': undefined;
+  /** A finished notification about a whole train. `end` is the key of the request that it makes, if any. */
+  'train.notice': {
+    kind: NotificationKind;
+    notification: NotificationSendOptions;
+    end?: string;
+  };
   /** A finished notification, and the IDs of the audiences that receive it. */
   'system.unavailable': {
     notification: NotificationSendOptions;

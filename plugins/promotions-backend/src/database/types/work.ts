@@ -22,8 +22,8 @@ export interface WorkRef {
   id: string;
 }
 
-/** Anything that can become due: work, or a pass over a pipeline. */
-export type WakeRef = (WorkRef | { kind: 'pipeline'; id: string }) & {
+/** Anything that can become due: work, a pass over a pipeline, or the coordinator of a train. */
+export type WakeRef = (WorkRef | { kind: 'pipeline' | 'train'; id: string }) & {
   /** Runs before other queued work of its kind. */
   isUrgent?: boolean;
 };

@@ -68,6 +68,22 @@ export async function pendingApproval(
   return queryPipeline(access, pipelineId, query, { freight: [freightId] });
 }
 
+/** Users with a permission cannot be listed, so the entity's owners stand in for them. */
+export function listApprovers(
+  { requirements, substitutes }: PendingApproval,
+  entityRef: string,
+): string[] {
+  return requirements.flatMap(({ who = [] }) => {
+    const people = who.filter(ref => !ref.startsWith('permission:'));
+    return people.length > 0 ? people : (substitutes ?? [entityRef]);
+  });
+}
+
+/** The approvals of steps and of an undo's members arise one by one, so each is requested on its own. */
+export function isAskedByTrain({ promotion, step }: PendingApproval): boolean {
+  return promotion?.trainId !== undefined && !promotion.rollback && !step;
+}
+
 function pendingIn(
   snapshot: EngineSnapshot,
   stageName: string,

@@ -8,6 +8,7 @@ import {
   hasPlanChanged,
   isRollbackPromotion,
   versionIn,
+  lacksTurn,
 } from '@promotions/backstage-plugin-promotions-common/internal';
 import { hasStageMoved } from '../../planner/pass/requests';
 
@@ -64,6 +65,7 @@ export function inFlightConflict(
         (it.phase === 'Pending' &&
           it.decision.verdict === 'Eligible' &&
           !it.request?.awaitsUpstream &&
+          !lacksTurn(snapshot, it) &&
           !hasStageMoved(snapshot, it) &&
           !hasPlanChanged(snapshot, it)),
     )

@@ -43,6 +43,7 @@ import {
   toServingView,
   findPolicyObstacle,
   withoutFileContents,
+  findMembership,
 } from '@promotions/backstage-plugin-promotions-common/internal';
 import { collectAdviceFacts } from '../../planner/pass/adviceFacts';
 import { hasPromotionEnded } from '../../planner/pass/state/work';
@@ -168,6 +169,7 @@ export function buildStage(options: {
     autoPromotion,
     autoRollback: autoRollbackView(snapshot, stage),
     holds: facts.holds,
+    ...trainOf(snapshot, stage),
     overrides: overridesInForce(snapshot, stage, now),
     suggestion: suggestion && withPlanDigest(snapshot, suggestion),
     ...(!controlFlow && {
@@ -177,6 +179,22 @@ export function buildStage(options: {
     final: finalStages(snapshot.pipeline).includes(stage.name) || undefined,
     permissions: allowed,
   };
+}
+
+function trainOf(
+  snapshot: EngineSnapshot,
+  stage: Stage,
+): Pick<BoardStage, 'train'> {
+  const found = findMembership(snapshot, stage.name);
+  return found
+    ? {
+        train: {
+          id: found.trainId,
+          title: found.title,
+          freight: found.freight,
+        },
+      }
+    : {};
 }
 
 /** Maximum number of failures shown per stage. */

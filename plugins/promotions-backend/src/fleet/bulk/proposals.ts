@@ -21,6 +21,7 @@ import {
   stageFailures,
   suggestFreight,
   versionsIn,
+  findMembership,
 } from '@promotions/backstage-plugin-promotions-common/internal';
 import { rollbackOffer } from '../../planner/pass/rollback/wayBack';
 import { inFlightConflict } from '../../engine/commands/preconditions';
@@ -58,6 +59,10 @@ export function proposePromotion(context: StageContext): Proposal {
 
 /** Explains why a suggestion needs a decision about that one component. */
 function whyNotInBulk({ snapshot, stage }: StageContext, decision: Decision) {
+  const train = findMembership(snapshot, stage.name);
+  if (train) {
+    return `${stage.name} is in the train “${train.title}”.`;
+  }
   const members = memberDecisions(decision);
   const failures = stageFailures(snapshot, stage);
   // Same rule as for policies: one new member may fix the others.

@@ -23,6 +23,7 @@ import { buildRows, projectChanges, projectFreezes } from './rounds';
 import { toFacetFilters } from './facetFilters';
 import { listEnvironments } from '../../database/tables/environments';
 import { PipelineAccess } from '../../engine/PipelineAccess';
+import { TrainCoordinator } from '../trains/TrainCoordinator';
 
 const CATCH_UP_INTERVAL = { seconds: 10 };
 
@@ -39,6 +40,7 @@ export class Fleet {
   /** As of the projector's last round. */
   #hasOutdatedFreezes = false;
   readonly versions: VersionStore;
+  readonly trains: TrainCoordinator;
 
   constructor(
     private readonly access: PipelineAccess,
@@ -50,6 +52,7 @@ export class Fleet {
     this.store = new FleetStore(database);
     this.suggestions = new CurrentSuggestions(access, this.store, logger);
     this.versions = new VersionStore(database);
+    this.trains = new TrainCoordinator(access);
     // Bypass the cache: a replica with stale environments would undo the work
     // of the others.
     const readRules = async () =>

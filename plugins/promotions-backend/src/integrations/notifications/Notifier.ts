@@ -129,6 +129,15 @@ export class Notifier {
         audiences: audiences.filter(it => ids.includes(it.id)),
       };
     }
+    if (entry.kind === 'train.notice') {
+      const selected = await this.#selectAudiences(
+        pipelineId,
+        entry,
+        entry.data.kind,
+        reached,
+      );
+      return { notification: entry.data.notification, audiences: selected };
+    }
     const pipeline = kind && (await store.getPipeline(pipelineId));
     if (!pipeline || (await this.#isMuted(pipeline))) {
       return undefined;
@@ -160,16 +169,28 @@ export class Notifier {
       message.payload.description ?? '',
       [entry, subject],
     );
+    return {
+      notification: message,
+      audiences: await this.#selectAudiences(pipelineId, entry, kind, reached),
+    };
+  }
+
+  async #selectAudiences(
+    pipelineId: string,
+    entry: OutboxMessage,
+    kind: NotificationKind,
+    reached: Set<string>,
+  ) {
+    const { audiences, placeOf } = this.options;
     const remaining = audiences.filter(
       ({ id, kinds }) => kinds.includes(kind) && !reached.has(id),
     );
     const context =
       remaining.some(({ follows }) => follows) &&
       (await placeOf(pipelineId, entry.stage));
-    const following = remaining.filter(
+    return remaining.filter(
       audience => !audience.follows || (context && audience.follows(context)),
     );
-    return { notification: message, audiences: following };
   }
 
   /** Checks the reference first, so that the errors of a team's first file are notified. */
@@ -205,6 +226,9 @@ export class Notifier {
       asksApprovers(entry) && stage && freight
         ? await findPendingApproval(id, stage, freight)
         : undefined;
+    const train = promotion?.trainId
+      ? await store.getTrain({ id: promotion.trainId })
+      : undefined;
     const ids = promotion?.freight;
     const members =
       ids && ids.length > 1
@@ -218,6 +242,8 @@ export class Notifier {
       run: isReported ? undefined : run,
       isRolledBack: Boolean(promotion && followed?.get(promotion.id)?.rollback),
       approval,
+      trainRequester:
+        train?.closed || train?.undoOf ? undefined : train?.requestedBy,
     };
   }
 }

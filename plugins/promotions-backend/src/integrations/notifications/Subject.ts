@@ -31,6 +31,8 @@ export interface Subject {
   /** The stage run that followed the promotion. */
   run?: StageRun;
   approval?: PendingApproval;
+  /** Set if the promotion is in an open train, which notifies this user if it stops. */
+  trainRequester?: string;
   environmentOwners?: string[];
   /** The contacts of a stage that was made external, if it had mandatory requirements. */
   contacts?: string[];

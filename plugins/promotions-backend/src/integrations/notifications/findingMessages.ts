@@ -24,6 +24,10 @@ import {
 } from './Subject';
 import { asksApprovers, findingKindOf } from './kinds';
 import { decisionLink } from './links';
+import {
+  isAskedByTrain,
+  listApprovers,
+} from '../../engine/approvals/pendingApproval';
 
 /** The finding's own action tells the requester whom to ask. */
 const OVERRIDE_ACTION = 'Override or decline it under Needs my approval.';
@@ -70,6 +74,10 @@ export function findingDraft(subject: Subject): MessageDraft | undefined {
     'document-broken': [pipeline.id, `${cause.origin}`],
   };
   const action = finding.actions.at(0)?.text;
+  const stopsTrain =
+    isInGroup(finding, 'request') ||
+    kind === 'promotion-ended' ||
+    kind === 'stage-failed';
   // Every other finding is bad news, or is as urgent as a rollback.
   const isRoutine =
     kind === 'approval-wanted' &&
@@ -82,7 +90,9 @@ export function findingDraft(subject: Subject): MessageDraft | undefined {
       needs === 'requester' && requester.length > 0
         ? requester
         : [...owners.to, ...requester, ...environmentOwners],
-    except: users(actor ? [actor] : []),
+    except: users(
+      [actor || [], stopsTrain ? (subject.trainRequester ?? []) : []].flat(),
+    ),
     title,
     body: [
       cause.by
@@ -128,20 +138,16 @@ function toApprovers(
   draft: MessageDraft,
   notification: { to?: string[]; action?: string },
 ): MessageDraft | undefined {
-  if (!approval || approval.requirements.length === 0) {
+  // A train requests the approvals of all its members at once.
+  if (!approval?.requirements.length || isAskedByTrain(approval)) {
     return undefined;
   }
-  const { requirements, step, promotion, except, substitutes } = approval;
+  const { requirements, step, promotion, except } = approval;
   const member =
     members.length > 1 && members.find(it => it.id === entry.freight);
-  const approvers = requirements.flatMap(({ who = [] }) => {
-    // Users with a permission cannot be listed, so fall back to the owners.
-    const people = who.filter(ref => !ref.startsWith('permission:'));
-    return people.length > 0 ? people : (substitutes ?? [pipeline.entityRef]);
-  });
   return {
     ...draft,
-    to: notification.to ?? approvers,
+    to: notification.to ?? listApprovers(approval, pipeline.entityRef),
     except,
     body: [
       step && withCause(`The step ${step.step} is waiting`, step.message),

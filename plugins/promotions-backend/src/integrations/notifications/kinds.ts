@@ -50,6 +50,9 @@ export function notificationKind(
   message: OutboxMessage,
 ): NotificationKind | undefined {
   const { kind, data, actor } = message;
+  if (kind === 'train.notice') {
+    return data.kind;
+  }
   const finding = findingKindOf(message);
   if (finding) {
     return getTraits({ kind: finding }).notification ?? undefined;
@@ -101,6 +104,8 @@ export function findAlarmEnd(message: OutboxMessage): string | undefined {
       );
     case 'system.unavailable':
       return message.data.system && `outage/${message.data.system}`;
+    case 'train.notice':
+      return message.data.end;
     case 'document.broken':
       return 'document';
     default:

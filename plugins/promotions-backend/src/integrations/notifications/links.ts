@@ -30,3 +30,7 @@ export function stageLink(
   });
   return `/catalog/${path}/promotions?${query}`;
 }
+
+export function trainLink(trainId: string): string {
+  return `/promotions/trains/${encodeURIComponent(trainId)}`;
+}

@@ -40,10 +40,15 @@ const LONG_PROMOTION_MS = 60_000;
 const EVENT_DRAFTS: Partial<
   Record<NotificationKind, (subject: Subject) => MessageDraft | undefined>
 > = {
-  'promotion-ended': subject =>
-    subject.entry.kind === 'release.superseded'
+  'promotion-ended': subject => {
+    // A train notifies its own end.
+    if (subject.promotion?.trainId) {
+      return undefined;
+    }
+    return subject.entry.kind === 'release.superseded'
       ? releaseSuperseded(subject)
-      : promotionEnded(subject),
+      : promotionEnded(subject);
+  },
   'approval-wanted': approverDenied,
   'rolled-back': autoRollbackRequested,
   'changed-outside': subject =>

@@ -146,6 +146,9 @@ export class Narrowing {
 }
 
 /** Whether the message of a request in this state is derived from its decision. */
-function quotesDecision({ state }: { state?: string } = {}): boolean {
-  return state !== 'declined' && state !== 'outdated';
+function quotesDecision({
+  state,
+  awaitsTurn,
+}: { state?: string; awaitsTurn?: boolean } = {}): boolean {
+  return !awaitsTurn && state !== 'declined' && state !== 'outdated';
 }

@@ -20,6 +20,8 @@ import {
   promotionNoun,
   memberName,
   isOpen,
+  isMetAtTurn,
+  lacksTurn,
 } from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   Decision,
@@ -42,7 +44,7 @@ export interface RequestAssessment {
 
 type Verdict = Pick<
   RequestStatus,
-  'state' | 'requirements' | 'outdatedBy' | 'awaitsUpstream'
+  'state' | 'requirements' | 'outdatedBy' | 'awaitsUpstream' | 'awaitsTurn'
 > & {
   message: string;
 };
@@ -73,6 +75,7 @@ export function assessRequest(
   );
   const decided = decision
     ? (findUpstreamWait(promotion, decision) ??
+      findTurnWait(snapshot, promotion, decision) ??
       fromDecision(snapshot, promotion, decision))
     : unattainable(
         `Stage ${promotion.stage} no longer accepts promotions. Withdraw the request, or restore the stage.`,
@@ -172,6 +175,19 @@ function findUpstreamWait(
     : undefined;
 }
 
+/** Comes after the checks and before the locks, so that a train knows every obstacle before it starts. */
+function findTurnWait(
+  snapshot: PipelineSnapshot,
+  promotion: Promotion,
+  decision: Decision,
+): Verdict | undefined {
+  return lacksTurn(snapshot, promotion) &&
+    openIn(decision).every(isMetAtTurn) &&
+    !awaitsUpstream(promotion, decision)
+    ? { state: 'waiting', awaitsTurn: true, message: 'Waiting for its turn.' }
+    : undefined;
+}
+
 function fromDecision(
   snapshot: PipelineSnapshot,
   promotion: Promotion,
@@ -224,7 +240,9 @@ function fromDecision(
   const state = approvals.length > 0 ? 'needsApproval' : 'waiting';
   return {
     state,
-    message: explain(open.at(0)) + warnOfUpstream(decision),
+    message:
+      explain(open.find(it => !isMetAtTurn(it)) ?? open.at(0)) +
+      warnOfUpstream(decision),
   };
 }
 

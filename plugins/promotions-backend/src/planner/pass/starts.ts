@@ -52,6 +52,7 @@ export function planStarts(context: PassContext): PassChanges {
       const isReady =
         isLiveRequest({ request }) &&
         !request.awaitsUpstream &&
+        !request.awaitsTurn &&
         decision?.verdict === 'Eligible';
       if (!taken && isReady) {
         const locks = locksOf(snapshot, stage, decision);

@@ -164,6 +164,7 @@ export class QueueBench {
       pipeline: handler('pipeline'),
       promotion: handler('promotion'),
       task: handler('task'),
+      train: handler('train'),
     };
   }
 }

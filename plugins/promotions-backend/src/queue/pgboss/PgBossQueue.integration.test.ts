@@ -12,7 +12,7 @@ const promotion = (id: string) => ({ kind: 'promotion' as const, id });
 
 /** A handler that never takes a job. */
 const never = { concurrency: 0, run: async () => undefined };
-const NEVER = { pipeline: never, promotion: never, task: never };
+const NEVER = { pipeline: never, promotion: never, task: never, train: never };
 
 describePostgres('PgBossQueue', databases => {
   let database: TestDatabase;

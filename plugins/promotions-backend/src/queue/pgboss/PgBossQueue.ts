@@ -128,6 +128,7 @@ export class PgBossQueue implements WorkQueue {
       pipeline: pool('pipeline'),
       promotion: pool('promotion'),
       task: pool('task'),
+      train: pool('train'),
     };
     const pools = Object.values(this.#pools);
     pools.forEach(each => each.start());
@@ -266,5 +267,5 @@ export class PgBossQueue implements WorkQueue {
 }
 
 function isWork(ref: WakeRef): ref is WorkRef {
-  return ref.kind !== 'pipeline';
+  return ref.kind === 'promotion' || ref.kind === 'task';
 }

@@ -8,6 +8,7 @@ export const QUEUES: Record<WakeRef['kind'], string> = {
   pipeline: 'passes',
   promotion: 'promotions',
   task: 'tasks',
+  train: 'trains',
 };
 
 const SETTINGS = {

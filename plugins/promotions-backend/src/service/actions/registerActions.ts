@@ -15,6 +15,7 @@ import { rollbackAction } from './rollback';
 import { validateAction } from './validate';
 import { verifyAction } from './verify';
 import { waitForPromotionAction } from './waitForPromotion';
+import { explainTrainAction } from './explainTrain';
 
 const ACTIONS = [
   listPipelinesAction,
@@ -29,6 +30,7 @@ const ACTIONS = [
   abortAction,
   rollbackAction,
   validateAction,
+  explainTrainAction,
 ];
 
 export interface ActionSources {

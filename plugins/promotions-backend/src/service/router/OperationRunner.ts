@@ -3,7 +3,10 @@ import {
   AuditorServiceCreateEventOptions,
 } from '@backstage/backend-plugin-api';
 import { JsonObject } from '@backstage/types';
-import { Operation } from '@promotions/backstage-plugin-promotions-common/internal';
+import {
+  Operation,
+  operations,
+} from '@promotions/backstage-plugin-promotions-common/internal';
 import { audited } from '../../lib/audit';
 import { Caller } from '../../permissions/Caller';
 import { buildAuditMeta, SentRequest } from './auditMeta';
@@ -24,6 +27,7 @@ import { serviceHandlers } from './routes/service';
 import { stageHandlers } from './routes/stages';
 import { templateHandlers } from './routes/templates';
 import { HandlerSources } from './HandlerSources';
+import { trainHandlers } from './routes/trains';
 
 export interface OperationResponse<O extends Operation> {
   status: number;
@@ -53,6 +57,15 @@ export class OperationRunner {
       ...serviceHandlers(sources),
       ...stageHandlers(sources),
       ...templateHandlers(sources),
+      ...trainHandlers(sources, (caller, id, body) => {
+        const input = { params: { id }, query: {}, headers: {}, body };
+        // The request of the train has its own event, with the HTTP details.
+        const meta = { actor: caller.actor.ref, via: 'train' };
+        return this.run(operations.approve, caller, input, {
+          sent: input,
+          meta,
+        });
+      }),
     };
   }
 

@@ -79,7 +79,12 @@ describeSqlite('declared permissions', databases => {
     (permission: Permission) =>
       !only(...denied)(permission);
 
-  it.each(withPermission.filter(({ check }) => check !== 'perItem'))(
+  // fleet/trains/permissions.test.ts has the routes that check each member of a train.
+  it.each(
+    withPermission.filter(
+      ({ check }) => check !== 'perItem' && check !== 'perMember',
+    ),
+  )(
     '$id is refused without its permission, and changes nothing',
     async operation => {
       const api = await shared();

@@ -219,6 +219,11 @@ export const permissionChecks = {
     return { entity };
   },
 
+  /** Only the handler knows which members a request affects. */
+  async perMember() {
+    return {};
+  },
+
   /** Refuses nothing: the handler omits the items that lack the permission. */
   async perItem({ caller }: Call<'listInbox'>, permission: StagePermission) {
     return {

@@ -36,7 +36,7 @@ export function runInBackground(
     worker.start();
     queue.start({
       due: dueWork(store),
-      handlers: workHandlers({ engine, worker, limits: config.limits }),
+      handlers: workHandlers({ engine, fleet, worker, limits: config.limits }),
     });
     outbox.start();
     await forges.start(services.events);

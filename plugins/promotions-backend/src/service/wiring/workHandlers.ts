@@ -3,14 +3,17 @@ import { Engine } from '../../engine/createEngine';
 import { StepWorker } from '../../execution/worker/StepWorker';
 import { WorkRef } from '../../database/Store';
 import { WorkHandler, WorkHandlers } from '../../queue/WorkQueue';
+import { Fleet } from '../../fleet/scope';
 
 /** Creates a queue handler for each kind of work. */
 export function workHandlers({
   engine,
+  fleet,
   worker,
   limits,
 }: {
   engine: Pick<Engine, 'reconcile'>;
+  fleet: Pick<Fleet, 'trains'>;
   worker: Pick<StepWorker, 'run' | 'woken'>;
   limits: Pick<PromotionsConfig['limits'], 'passes' | 'promotions' | 'tasks'>;
 }): WorkHandlers {
@@ -30,5 +33,6 @@ export function workHandlers({
     },
     promotion: steps('promotion', limits.promotions),
     task: steps('task', limits.tasks),
+    train: fleet.trains,
   };
 }

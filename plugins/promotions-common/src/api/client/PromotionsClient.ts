@@ -46,6 +46,11 @@ export class PromotionsClient {
           headers: { 'idempotency-key': idempotencyKey },
           body,
         }),
+      createTrain: (body, { idempotencyKey } = {}) =>
+        callOperation(options, operations.createTrain, {
+          headers: { 'idempotency-key': idempotencyKey },
+          body,
+        }),
       setHold: (id, { stage, origin, reason }) =>
         callOperation(options, operations.setHold, {
           params: { id, stage, origin },

@@ -26,5 +26,7 @@ export type PermissionCheck =
   | 'inBothPipelines'
   /** On the entity in the body, which may have no pipeline. */
   | 'onEntity'
+  /** In each member of a train that the request affects. The handler checks it. */
+  | 'perMember'
   /** Filters the result instead of refusing the request. */
   | 'perItem';

@@ -16,6 +16,7 @@ import { serviceOperations } from './service';
 import { stageOperations } from './stages';
 import { templateOperations } from './templates';
 import { validationOperations } from './validation';
+import { trainOperations } from './trains';
 
 export type { Operation, OperationTypes } from './operation';
 /** All REST API operations, keyed by id. */
@@ -29,6 +30,7 @@ export const operations = {
   ...logOperations,
   ...approvalOperations,
   ...bulkOperations,
+  ...trainOperations,
   ...stageOperations,
   ...deliveryOperations,
   ...calendarOperations,

@@ -8,6 +8,7 @@ import {
   storedConditionType,
   name,
   pipelineRef,
+  apiLimits,
 } from '../schemas/text';
 
 export const pipelineParams = z.strictObject({ id: pipelineRef });
@@ -56,4 +57,16 @@ export const policyParams = z.strictObject({ policyId: administrationId });
 
 export const environmentParams = z.strictObject({
   environmentId: administrationId,
+});
+
+export const trainParams = z.strictObject({ trainId: id });
+
+export const idempotencyHeaders = z.object({
+  'idempotency-key': z
+    .string()
+    .max(apiLimits.idempotencyKey)
+    .regex(/^[\x21-\x7e]+$/, {
+      message: 'must consist of visible ASCII characters',
+    })
+    .optional(),
 });

@@ -19,21 +19,15 @@ import {
   retryPromotionSchema,
 } from '../schemas';
 import { refusedSchema } from '../schemas/errors';
-import { apiLimits, name } from '../schemas/text';
+import { name } from '../schemas/text';
 import { operation } from './operation';
-import { pipelineParams, promotionParams } from './parameters';
+import {
+  pipelineParams,
+  promotionParams,
+  idempotencyHeaders,
+} from './parameters';
 
 const tag = 'promotions';
-
-const idempotencyHeaders = z.object({
-  'idempotency-key': z
-    .string()
-    .max(apiLimits.idempotencyKey)
-    .regex(/^[\x21-\x7e]+$/, {
-      message: 'must consist of visible ASCII characters',
-    })
-    .optional(),
-});
 
 export const promotionPageSchema = pageOf(promotionSchema);
 

@@ -25,6 +25,7 @@ import {
   targetFields,
   targetStateSchema,
   taskPhaseSchema,
+  trainNameFields,
 } from '../../model';
 import { boardCanarySchema } from '../../model/canary';
 import {
@@ -294,6 +295,12 @@ export const boardStageFields = {
   autoPromotion,
   autoRollback,
   holds: z.array(holdSchema),
+  train: z
+    .object({ ...trainNameFields, freight: z.array(text) })
+    .optional()
+    .describe(
+      'The open train that the stage is in, and the ids of its freight.',
+    ),
   overrides: z.array(overrideSchema).describe('Active overrides.'),
   suggestion: decisionSchema
     .optional()

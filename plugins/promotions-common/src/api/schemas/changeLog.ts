@@ -9,6 +9,7 @@ import {
 import { deploymentFields } from './delivery';
 import { pageFields } from './page';
 import { entityRef, instant, name } from './text';
+import { trainNameFields } from '../../model';
 
 /** @public */
 export const changeLogEntryFields = {
@@ -69,6 +70,7 @@ export const changeLogEntryFields = {
     .optional()
     .describe('For an outside change, the unverified author of the commit.'),
   reason: text.optional(),
+  train: z.object(trainNameFields).optional(),
   approvals: z
     .array(z.object({ gate: text, by: text, comment: text.optional() }))
     .optional(),

@@ -26,3 +26,4 @@ export * from './templates';
 export * from './readiness';
 export * from './validation';
 export * from './canary';
+export * from './train';

@@ -54,6 +54,11 @@ export const createPromotionFields = {
     .describe(
       "Renders the head of the source's branch, instead of the commit that was tested with the version. It has no effect if the version names a commit of the source.",
     ),
+  outsideTrain: flag
+    .optional()
+    .describe(
+      'Confirms a promotion to a stage that is in an open train with another version. A rollback needs no confirmation.',
+    ),
   dryRun: flag
     .optional()
     .describe(

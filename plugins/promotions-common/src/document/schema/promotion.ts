@@ -22,6 +22,12 @@ export const promotionSchema = z
         'Whether the stage allows only manual promotions, regardless of policies. Default: false.',
       )
       .optional(),
+    forwardOnly: z
+      .boolean()
+      .describe(
+        'Whether the stage only moves forward, as a database migration does. No policy or train rolls it back, and no rollback is offered. Default: false.',
+      )
+      .optional(),
     maxAutoChange: z
       .enum(['patch', 'minor'])
       .describe(

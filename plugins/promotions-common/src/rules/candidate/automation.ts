@@ -1,6 +1,7 @@
 import { own } from '../../lib/own';
 import { AUTOMATION_PAUSED } from '../../lib/pause';
 import { Hold, PipelineSnapshot, Stage } from '../../model';
+import { findMembership } from '../trains/membership';
 
 /** The fields of a snapshot that pause automatic promotion to every stage. */
 const PIPELINE_PAUSES = [
@@ -41,13 +42,17 @@ export function whyNotAutomatic(
       ? `No policy promotes to ${stage.name} automatically.`
       : `Policy ${policy} disables automatic promotion to ${stage.name}.`;
   }
+  const train = findMembership(snapshot, stage.name);
+  if (train) {
+    return `Automatic promotion is paused while ${stage.name} is in the train “${train.title}”.`;
+  }
   return PIPELINE_PAUSES.find(({ field }) => snapshot[field])?.reason;
 }
 
 export function withoutPipelinePauses(
   snapshot: PipelineSnapshot,
 ): PipelineSnapshot {
-  const resumed = { ...snapshot };
+  const resumed = { ...snapshot, trainMembers: [] };
   for (const { field } of PIPELINE_PAUSES) {
     delete resumed[field];
   }

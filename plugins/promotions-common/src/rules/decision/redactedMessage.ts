@@ -13,7 +13,7 @@ export function localRequirementMessage(requirement: Requirement): string {
   if (kind === 'lock' && isOpen) {
     return `Waiting for lock ${details.lock}.`;
   }
-  if (kind === 'dependency' && isOpen) {
+  if (kind === 'dependency' && isOpen && !details.awaitsTrain) {
     // A component that is not in the catalog is named only by this entity's own relation.
     const absent = (
       details.dependencies as DependencyState[] | undefined

@@ -58,7 +58,10 @@ const RESERVED = ['origin', 'rejected', 'upstream', 'soak'];
  */
 export function stageGates(
   snapshot: SetupSnapshot &
-    Pick<PipelineSnapshot, 'mandatoryGates' | 'freezes' | 'accessProblems'>,
+    Pick<
+      PipelineSnapshot,
+      'mandatoryGates' | 'freezes' | 'accessProblems' | 'trainMembers'
+    >,
   stage: Stage,
 ): StageGate[] {
   return ruledGates(snapshot, stage);
@@ -67,16 +70,26 @@ export function stageGates(
 /** Like {@link stageGates}, but includes the rules. */
 export function ruledGates(
   snapshot: SetupSnapshot &
-    Pick<PipelineSnapshot, 'mandatoryGates' | 'freezes' | 'accessProblems'>,
+    Pick<
+      PipelineSnapshot,
+      'mandatoryGates' | 'freezes' | 'accessProblems' | 'trainMembers'
+    >,
   stage: Stage,
 ): RuledGate[] {
   const taken = new Set(RESERVED);
   const setup = blockingSetup(snapshot, stage);
   const all = [
-    ...stage.gates.map(gate => fromGate(unique(gate.name, taken), gate)),
+    ...stage.gates.map(gate =>
+      fromGate(snapshot, unique(gate.name, taken), gate),
+    ),
     ...(own(snapshot.mandatoryGates, stage.name) ?? []).map(
       ({ policy, gate }) =>
-        fromGate(unique(`${policy}/${gate.name}`, taken), gate, policy),
+        fromGate(
+          snapshot,
+          unique(`${policy}/${gate.name}`, taken),
+          gate,
+          policy,
+        ),
     ),
     ...(own(snapshot.freezes, stage.name) ?? []).map(freeze =>
       fromFreeze(unique(`freeze/${freeze.name}`, taken), freeze),
@@ -112,14 +125,23 @@ function unique(id: string, taken: Set<string>): string {
   return free;
 }
 
-function fromGate(id: string, gate: Gate, policy?: string): RuledGate {
+function fromGate(
+  snapshot: Pick<PipelineSnapshot, 'trainMembers'>,
+  id: string,
+  gate: Gate,
+  policy?: string,
+): RuledGate {
   const rule = ruleOf(gate);
   return {
     id,
     kind: gate.kind,
     gate,
     ...(policy === undefined ? {} : { policy }),
-    ...bindRule(gate, policy === undefined ? rule : (rule.mandatory ?? rule)),
+    ...bindRule(
+      gate,
+      policy === undefined ? rule : (rule.mandatory ?? rule),
+      snapshot,
+    ),
     // Hashed lazily.
     get fingerprint() {
       return gateFingerprint(gate);
@@ -162,10 +184,11 @@ function fromAccessProblem(id: string, problem: AccessProblem): RuledGate {
 function bindRule<T>(
   spec: T,
   rule: GateRule<T>,
+  snapshot: Pick<PipelineSnapshot, 'trainMembers'> = {},
 ): Pick<RuledGate, 'class' | 'sameForAllFreight' | 'evaluate' | 'probe'> {
   return {
     class: rule.class,
-    sameForAllFreight: rule.sameForAllFreight?.(spec) ?? false,
+    sameForAllFreight: rule.sameForAllFreight?.(spec, snapshot) ?? false,
     evaluate: context => rule.evaluate(spec, context),
     probe: rule.probe?.bind(rule, spec),
   };

@@ -1,5 +1,10 @@
 import { SnapshotIndex } from '../lookup/SnapshotIndex';
-import { FreightWithStatus, Requirement, Stage } from '../../model';
+import {
+  FreightWithStatus,
+  Requirement,
+  Stage,
+  PipelineSnapshot,
+} from '../../model';
 
 /**
  * Evaluation order, cheapest first. A class is evaluated only once all earlier
@@ -62,7 +67,10 @@ export interface GateRule<TSpec> {
    * Whether the result is independent of the freight and the requester, and so
    * can be cached. Defaults to false.
    */
-  sameForAllFreight?(spec: TSpec): boolean;
+  sameForAllFreight?(
+    spec: TSpec,
+    snapshot: Pick<PipelineSnapshot, 'trainMembers'>,
+  ): boolean;
   evaluate(gateSpec: TSpec, context: GateContext): GateResult;
   /**
    * The rule for a gate that a policy adds, if this one takes its subject from

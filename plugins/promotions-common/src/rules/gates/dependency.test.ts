@@ -219,7 +219,7 @@ describe('the result of a dependency gate', () => {
       relation: 'dependsOn',
       stage: 'prod',
     };
-    expect(dependencyRule.sameForAllFreight?.(gate)).toBe(true);
+    expect(dependencyRule.sameForAllFreight?.(gate, {})).toBe(true);
     expect(dependencyRule.class).toBe('state');
   });
 });

@@ -2,7 +2,8 @@ import { isInVersionRange, readVersion } from '../../versions';
 import { DependencyGate, DependencyState } from '../../model';
 import { endingVerb, entityName, formatList } from '../../lib/sentences';
 import { compareText } from '../../lib/time/instant';
-import { GateResult, GateRule } from './GateRule';
+import { GateResult, GateRule, GateContext } from './GateRule';
+import { findMembership } from '../trains/membership';
 
 /**
  * Met when, in every related pipeline that has the named stage, the last
@@ -33,13 +34,55 @@ function ruleFor(
 ): GateRule<DependencyGate> {
   return {
     class: 'state',
-    sameForAllFreight: () => true,
-    evaluate: (gate, { index }) =>
-      evaluate(
-        gate,
-        index.dependencies(gate.relation, gate.stage).filter(counts),
-      ),
+    sameForAllFreight: (_gate, { trainMembers = [] }) =>
+      trainMembers.length === 0,
+    evaluate(gate, context) {
+      const states = context.index
+        .dependencies(gate.relation, gate.stage)
+        .filter(counts);
+      const result = evaluate(gate, states);
+      return result.status !== 'Met' && isMetByTrain(gate, states, context)
+        ? {
+            ...result,
+            status: 'Waiting',
+            message: 'Waiting for an earlier wave of the train.',
+            details: { ...result.details, awaitsTrain: true },
+          }
+        : result;
+    },
   };
+}
+
+/** Whether the freight waits for its turn, and the earlier members' versions will satisfy the gate. */
+function isMetByTrain(
+  gate: DependencyGate,
+  states: readonly DependencyState[],
+  { index, stage, freight }: GateContext,
+): boolean {
+  const membership = findMembership(index.snapshot, stage.name);
+  if (!membership?.freight.includes(freight.id) || membership.hasTurn) {
+    return false;
+  }
+  return states.every(state => {
+    const expected = membership.expects?.find(
+      it => it.pipelineId === state.pipelineId && it.stage === state.stage,
+    );
+    return expected
+      ? satisfies(expected.versions, gate.constraint)
+      : !problemOf(state, gate);
+  });
+}
+
+function satisfies(
+  versions: string[],
+  constraint: string | undefined,
+): boolean {
+  return (
+    constraint === undefined ||
+    versions
+      .flatMap(version => readVersion(version) ?? [])
+      .some(version => isInVersionRange(version, constraint))
+  );
 }
 
 function evaluate(
@@ -123,12 +166,7 @@ function problemOf(
       last.phase,
     )}.`;
   }
-  if (
-    constraint !== undefined &&
-    !last.versions
-      .flatMap(version => readVersion(version) ?? [])
-      .some(version => isInVersionRange(version, constraint))
-  ) {
+  if (!satisfies(last.versions, constraint)) {
     return `${name} has ${promoted} in ${stage}, which does not satisfy ${constraint}.`;
   }
   return undefined;

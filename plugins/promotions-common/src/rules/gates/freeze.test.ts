@@ -133,6 +133,6 @@ describe('a freeze', () => {
   });
 
   it('is the same for all freight', () => {
-    expect(freezeRule.sameForAllFreight?.(aFreeze())).toBe(true);
+    expect(freezeRule.sameForAllFreight?.(aFreeze(), {})).toBe(true);
   });
 });

@@ -89,6 +89,6 @@ describe('a window gate', () => {
   });
 
   it('is the same for all freight', () => {
-    expect(windowRule.sameForAllFreight?.({} as WindowGate)).toBe(true);
+    expect(windowRule.sameForAllFreight?.({} as WindowGate, {})).toBe(true);
   });
 });

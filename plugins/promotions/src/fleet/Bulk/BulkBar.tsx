@@ -8,6 +8,7 @@ import { BulkTask } from './bulk';
 import { NewFreezeDialog } from '../../admin/FreezesPage/NewFreezeDialog';
 import { BulkDialog } from './BulkDialog';
 import styles from './Bulk.module.css';
+import { NewTrainDialog } from '../../trains';
 
 const ACTIONS = ['promote', 'approve', 'reject', 'rollBack'] as const;
 
@@ -25,6 +26,7 @@ export function BulkBar(props: {
   const mayFreeze = isAllowed(freezeManagePermission);
   const [chosen, setChosen] = useState<string>();
   const [task, setTask] = useState<BulkTask>();
+  const [isComposing, setComposing] = useState(false);
   const [freezing, setFreezing] = useState(false);
   const environment = environments.find(
     name => name === chosen || environments.length === 1,
@@ -57,6 +59,22 @@ export function BulkBar(props: {
           {t(`bulk.action.${action}`)}
         </Button>
       ))}
+      <Button
+        size="small"
+        variant="secondary"
+        isDisabled={pipeline.length === 0}
+        onPress={() => setComposing(true)}
+      >
+        {t('train.compose.together')}
+      </Button>
+      {isComposing && (
+        <NewTrainDialog
+          scope={{ pipelines: pipeline }}
+          environments={environments}
+          environment={environment}
+          onClose={() => setComposing(false)}
+        />
+      )}
       {mayFreeze && (
         <Button
           size="small"
@@ -69,7 +87,9 @@ export function BulkBar(props: {
       )}
       {task && (
         <BulkDialog
+          key={task.action}
           task={task}
+          onRollBack={setTask}
           onClose={() => setTask(undefined)}
           onDone={onDone}
         />

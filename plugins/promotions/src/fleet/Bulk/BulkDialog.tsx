@@ -4,6 +4,7 @@ import {
   apiLimits,
   BulkRow,
 } from '@promotions/backstage-plugin-promotions-common';
+import { hasLanded } from '@promotions/backstage-plugin-promotions-common/pages';
 import { useBulkPlan } from './useBulkPlan';
 import { useBulkRun } from './useBulkRun';
 import { useEnvironmentTitle } from '../../data/environmentTitles';
@@ -13,6 +14,7 @@ import { Dialog, Hint, Problem } from '../../ui';
 import { BulkRows } from './BulkRows';
 import shared from '../../ui/shared.module.css';
 import styles from './Bulk.module.css';
+import { useFollowedResults } from './useFollowedResults';
 
 /** Previews the decision for each row, then shows the results. */
 export function BulkDialog(props: {
@@ -20,13 +22,27 @@ export function BulkDialog(props: {
   onClose(): void;
   /** Called after `onClose` if any action was attempted. */
   onDone(): void;
+  /** Replaces the dialog with the rollback of what it has changed. */
+  onRollBack?(task: BulkTask): void;
 }) {
   const { task } = props;
   const t = useTexts();
   const titleOf = useEnvironmentTitle();
   const formId = useId();
   const { rows, progress, error, retry } = useBulkPlan(task);
-  const { busy, results, start, stop } = useBulkRun(task.action);
+  const { busy, results: submitted, start, stop } = useBulkRun(task.action);
+  const results = useFollowedResults(submitted);
+  const changed = [...results.values()]
+    .flatMap(it => it.promotion ?? [])
+    .filter(hasLanded);
+  const undo = task.action === 'promote' &&
+    'environment' in task &&
+    changed.length > 0 && {
+      action: 'rollBack' as const,
+      environment: task.environment,
+      pipeline: [...new Set(changed.map(it => it.pipelineId))],
+      undoes: changed,
+    };
   const [excluded, setExcluded] = useState<BulkRow[]>([]);
   const [reason, setReason] = useState('');
   const selectedRows = (rows ?? [])
@@ -74,6 +90,23 @@ export function BulkDialog(props: {
       onClose={busy ? stop : close}
       closeLabel={busy ? t('bulk.stop') : closeLabel}
       closeButton={{ ref: closeButton }}
+      aside={
+        undo &&
+        !busy && (
+          <Button
+            variant="tertiary"
+            onPress={() => {
+              props.onDone();
+              props.onRollBack?.(undo);
+            }}
+          >
+            {t('bulk.confirm', {
+              action: t('bulk.action.rollBack'),
+              number: String(changed.length),
+            })}
+          </Button>
+        )
+      }
       actions={
         open.length > 0 && (
           <Button type="submit" form={formId} isPending={busy}>

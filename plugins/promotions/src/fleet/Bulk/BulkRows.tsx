@@ -16,6 +16,7 @@ import { CommitsFold } from '../../promotion/Changes';
 import { Hint, StatusBadge, TableHead, useActorName } from '../../ui';
 import tables from '../../ui/table.module.css';
 import styles from './Bulk.module.css';
+import { isInProgress } from './useFollowedResults';
 
 const PAGE_SIZE = 100;
 
@@ -25,7 +26,9 @@ const TONES = {
   refused: 'warning',
   request: 'waiting',
   go: 'met',
+  running: 'info',
   done: 'met',
+  succeeded: 'success',
   leftOut: 'neutral',
   nothing: 'neutral',
 } as const;
@@ -33,6 +36,18 @@ const TONES = {
 type State = keyof typeof TONES;
 
 const STATES = Object.keys(TONES) as State[];
+
+/** A promotion has the state of its release. Other actions end with their request. */
+function stateOf(result: BulkResult | undefined): State | undefined {
+  const { promotion } = result ?? {};
+  if (!promotion) {
+    return result?.state;
+  }
+  if (isInProgress(promotion)) {
+    return promotion.phase === 'Pending' ? 'request' : 'running';
+  }
+  return promotion.outcome?.state === 'Succeeded' ? 'succeeded' : 'failed';
+}
 
 export function BulkRows(props: {
   rows: BulkRow[];
@@ -49,7 +64,7 @@ export function BulkRows(props: {
       const result = results.get(row);
       const state: State = excluded.includes(row)
         ? 'leftOut'
-        : (result?.state ?? row.offer);
+        : (stateOf(result) ?? row.offer);
       const rank = STATES.indexOf(
         result?.state === 'failed' ? 'failed' : row.offer,
       );
@@ -124,7 +139,9 @@ function Line(props: {
 }) {
   const { row, result, state } = props;
   const { pipeline, stage, freight, gates } = row;
-  const running = row.actual ?? row.replaces?.version;
+  const replaced = row.actual ?? row.replaces?.version;
+  // After a promotion that failed partway, a rollback restores the version that is still current.
+  const running = replaced === freight?.version ? undefined : replaced;
   const t = useTexts();
   const hrefOf = usePipelineHref();
   const runHref = useRunHref();
@@ -148,7 +165,9 @@ function Line(props: {
               name: [name, stage, freight?.version].filter(Boolean).join(' '),
             })}
             isSelected={isPossible(row) && state !== 'leftOut'}
-            isDisabled={props.busy || !isPossible(row) || state === 'done'}
+            isDisabled={
+              props.busy || !isPossible(row) || result?.state === 'done'
+            }
             onChange={props.onInclude}
           />
           <Link href={hrefOf(pipeline, stage ? { stage } : {})} target="_blank">

@@ -15,7 +15,7 @@ const NEEDS_TITLE: Array<Requirement['kind']> = ['check', 'expression'];
 export function RowMessage(props: { row: BulkRow; result?: BulkResult }) {
   const t = useTexts();
   const { row, result } = props;
-  const { message } = result ?? row;
+  const { message } = result?.promotion?.outcome ?? result ?? row;
   const requirements = result ? [] : findListedRequirements(row);
   if (requirements.length > 0) {
     return (

@@ -13,7 +13,12 @@ export type BulkAction = BulkQuery['action'];
  * An action on the selected pipelines, or on all pipelines that match a search.
  */
 export type BulkTask = { action: BulkAction } & (
-  { pipeline: string[]; environment: string } | { search: string }
+  | {
+      pipeline: string[];
+      environment: string;
+      /** Limits a rollback to what these promotions have changed. */ undoes?: Promotion[];
+    }
+  | { search: string }
 );
 
 export type PossibleRow = BulkRow & Required<Pick<BulkRow, 'freight'>>;
@@ -34,11 +39,28 @@ export async function* planOf(fleet: FleetApi, task: BulkTask) {
     'search' in task
       ? await findPipelineIds(fleet, task.search)
       : task.pipeline;
+  const { undoes, ...query } = { undoes: undefined, ...task };
   for (let start = 0; start < ids.length; start += PLAN_BATCH_SIZE) {
     const pipeline = ids.slice(start, start + PLAN_BATCH_SIZE);
-    const { items } = await fleet.planBulk({ ...task, pipeline });
+    const { items: all } = await fleet.planBulk({ ...query, pipeline });
+    const items = undoes
+      ? all.filter(row => undoes.some(it => isUndoneBy(row, it)))
+      : all;
     yield { items, done: start + pipeline.length, total: ids.length };
   }
+}
+
+/** A version that has failed never became current. If the stage has moved on from one that did, it is left alone. */
+function isUndoneBy(
+  { pipeline, stage, seen }: BulkRow,
+  promotion: Promotion,
+): boolean {
+  return (
+    pipeline.id === promotion.pipelineId &&
+    stage === promotion.stage &&
+    (promotion.phase !== 'Succeeded' ||
+      promotion.freight.every(id => seen?.includes(id) ?? true))
+  );
 }
 
 async function findPipelineIds(

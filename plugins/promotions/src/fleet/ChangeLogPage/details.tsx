@@ -20,6 +20,7 @@ export function detailsOf(t: Texts, entry: ChangeLogEntry) {
   ];
   const message = entry.release?.message ?? entry.message;
   const notes = [
+    entry.train && `${t('train.train')}: ${entry.train.title}`,
     reason && t('changeLog.reason', { reason }),
     message && <Sentence text={message} />,
     // The entry's own message names them too, but that of the outcome replaces it.

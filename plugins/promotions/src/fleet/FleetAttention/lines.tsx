@@ -70,7 +70,8 @@ export function FindingLine(props: {
 export function ApprovalLine({ item }: { item: InboxItem }) {
   const t = useTexts();
   const { stage, promotion } = item;
-  const { component, version, review } = useInboxItem(item);
+  const { component, version, review, train } = useInboxItem(item);
+  const subject = train ? t('train.train') : version;
   return (
     <Line
       component={component}
@@ -79,8 +80,8 @@ export function ApprovalLine({ item }: { item: InboxItem }) {
       status={t('inbox.title')}
       cause={
         isRollbackPromotion(promotion)
-          ? t('action.rollback', { freight: version })
-          : version
+          ? t('action.rollback', { freight: subject })
+          : subject
       }
       since={promotion?.request?.since ?? promotion?.createdAt}
     >

@@ -28,6 +28,7 @@ import {
   rootRouteRef,
   templatesRouteRef,
   versionsRouteRef,
+  trainsRouteRef,
 } from '../../routes';
 import styles from './FleetPage.module.css';
 
@@ -51,6 +52,7 @@ export function FleetNav({ inbox }: { inbox: Inbox | undefined }) {
     <nav aria-label={t('nav.label')} className={styles.nav}>
       <ul>
         <NavLink to={rootRouteRef} label={t('nav.pipelines')} filtered />
+        <NavLink to={trainsRouteRef} label={t('train.nav')} />
         <NavLink to={versionsRouteRef} label={t('versions.nav')} />
         <NavLink to={calendarRouteRef} label={t('calendar.title')} filtered />
         <NavLink to={approvalsRouteRef} label={approvals} />

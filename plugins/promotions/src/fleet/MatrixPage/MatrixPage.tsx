@@ -26,13 +26,17 @@ import styles from './MatrixPage.module.css';
 export function MatrixPage({
   query,
   matrix,
+  hasFilters = true,
 }: {
   query: MatrixQuery;
   matrix: ReturnType<typeof useMatrix>;
+  /** False if the page has chosen the rows. */
+  hasFilters?: boolean;
 }) {
   const t = useTexts();
   const [params, change] = useQueryParams();
-  const { order, ...filter } = query;
+  // A search keeps the selection, so that a user can find and select one row after another.
+  const { order, name: _search, ...filter } = query;
   const { data: loaded, loading, refresh, loadAll } = matrix;
   const { selected, select, clear } = useRowSelection(JSON.stringify(filter));
   const selecting = useAction();
@@ -49,7 +53,7 @@ export function MatrixPage({
         : loaded,
     [loaded, isPhone],
   );
-  const canFold = !isPhone && !query.environment;
+  const canFold = hasFilters && !isPhone && !query.environment;
   const rare = useMemo(
     () => (data && canFold ? rareColumns(data.rows, data.columns) : []),
     [data, canFold],
@@ -66,31 +70,33 @@ export function MatrixPage({
     : t('matrix.count', { count });
   return (
     <>
-      <MatrixFilters
-        state={query.state}
-        settings={
-          <>
-            <Grouping order={order} />
-            {rare.length > 0 && (
-              <Button
-                variant="tertiary"
-                onPress={() => change({ columns: !showsAll && 'all' })}
-              >
-                {t(showsAll ? 'matrix.foldColumns' : 'matrix.allColumns')}
-              </Button>
-            )}
-          </>
-        }
-      >
-        <span aria-live="polite" className={styles.count}>
-          {data && note}
-        </span>
-        <SavedViews />
-        <CsvButton
-          name="what-runs-where"
-          rows={async () => toCsvRows(await loadAll())}
-        />
-      </MatrixFilters>
+      {hasFilters && (
+        <MatrixFilters
+          state={query.state}
+          settings={
+            <>
+              <Grouping order={order} />
+              {rare.length > 0 && (
+                <Button
+                  variant="tertiary"
+                  onPress={() => change({ columns: !showsAll && 'all' })}
+                >
+                  {t(showsAll ? 'matrix.foldColumns' : 'matrix.allColumns')}
+                </Button>
+              )}
+            </>
+          }
+        >
+          <span aria-live="polite" className={styles.count}>
+            {data && note}
+          </span>
+          <SavedViews />
+          <CsvButton
+            name="what-runs-where"
+            rows={async () => toCsvRows(await loadAll())}
+          />
+        </MatrixFilters>
+      )}
       <LoadState of={matrix} heights={[40, 64, 64, 64]} />
       <ActionError error={selecting.error} title={t('matrix.selectFailed')} />
       {data?.catchingUp && (

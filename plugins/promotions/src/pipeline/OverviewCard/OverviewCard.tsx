@@ -58,7 +58,7 @@ function PipelinesCard({
   const { data } = pipelines;
   // Errors are ignored, so that the card also works without access to the
   // inbox.
-  const inbox = useInbox();
+  const inbox = useInbox({ byMember: true });
   const entityHref = entityRoute?.(entityRouteParams(entity));
   const tabHref = entityHref && `${entityHref}/${ENTITY_TAB_PATH}`;
   return (

@@ -13,6 +13,7 @@ import { hasIncident } from '../board/incident';
 import { nextOffer } from '../board/nextOffer';
 import graphStyles from './StageGraph.module.css';
 import styles from './StageCard.module.css';
+import { TrainLine } from './TrainLine';
 
 /** Shows what runs in a stage and its health, then what is next and why not. */
 export function StageCard(props: StageCardProps) {
@@ -73,6 +74,9 @@ export function StageCard(props: StageCardProps) {
       />
       <CurrentVersion {...part} />
       <LowerHalf {...part} offer={offer} />
+      {stage.train && live.board && (
+        <TrainLine train={stage.train} pipelineId={live.board.pipeline.id} />
+      )}
     </Box>
   );
 }

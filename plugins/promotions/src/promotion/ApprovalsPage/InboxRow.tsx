@@ -17,7 +17,7 @@ import styles from './ApprovalsPage.module.css';
 export function InboxRow({ item }: { item: InboxItem }) {
   const t = useTexts();
   const { pipeline, stage, promotion } = item;
-  const { version, review } = useInboxItem(item);
+  const { version, review, train } = useInboxItem(item);
   // Most entities have a single pipeline with the same name as the entity.
   const hasEntityName =
     parseEntityRef(pipeline.entityRef).name === pipeline.name;
@@ -26,17 +26,22 @@ export function InboxRow({ item }: { item: InboxItem }) {
       <div className={styles.text}>
         <div className={shared.row}>
           <Text as="h3" variant="body-medium" weight="bold">
-            <RequestTitle
-              entityRef={pipeline.entityRef}
-              freight={version}
-              stage={stage}
-              promotion={promotion}
-            />
+            {train ? (
+              train.title
+            ) : (
+              <RequestTitle
+                entityRef={pipeline.entityRef}
+                freight={version}
+                stage={stage}
+                promotion={promotion}
+              />
+            )}
           </Text>
           <RequestBadge promotion={promotion} verdict={item.decision.verdict} />
         </div>
         <Hint>
-          {!hasEntityName && `${pipeline.title ?? pipeline.name} · `}
+          {train && `${t('train.train')} · `}
+          {!train && !hasEntityName && `${pipeline.title ?? pipeline.name} · `}
           {promotion ? (
             <Requester promotion={promotion} />
           ) : (

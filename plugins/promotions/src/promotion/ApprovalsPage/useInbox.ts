@@ -5,7 +5,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import { promotionsApiRef } from '../../api';
 import { Polled, usePolling } from '../../data/usePolling';
-import { isRollback } from './inbox';
+import { isRollback, groupTrains } from './inbox';
 
 const POLL_INTERVAL_MS = 10_000;
 
@@ -15,15 +15,16 @@ export interface Inbox {
   more: boolean;
 }
 
-/** Polls the approvals that are waiting for the signed-in user, rollbacks first. */
-export function useInbox(): Polled<Inbox> {
+/** Polls the approvals that are waiting for the signed-in user, rollbacks first. A train is one item, unless `byMember` is set. */
+export function useInbox({ byMember = false } = {}): Polled<Inbox> {
   const api = useApi(promotionsApiRef);
   return usePolling({
     key: 'inbox',
     load: async () => {
-      const { items, nextCursor } = await api.listInbox({
+      const { items: all, nextCursor } = await api.listInbox({
         limit: apiLimits.pageSize,
       });
+      const items = byMember ? all : groupTrains(all);
       return {
         items: [
           ...items.filter(isRollback),

@@ -34,6 +34,7 @@ import { PromotionAhead } from './PromotionAhead';
 import { SideEffects } from './SideEffects';
 import { DraftDialogProps, draftFreightIds } from './props';
 import styles from './PromoteDialog.module.css';
+import { useTrainConfirmation } from './useTrainConfirmation';
 
 /** The user's input. */
 interface OverrideForm {
@@ -69,7 +70,12 @@ export function BreakGlassDialog(draft: DraftDialogProps) {
   });
   const update = (fields: Partial<OverrideForm>) =>
     setForm(previous => ({ ...previous, ...fields }));
+  const train = useTrainConfirmation(
+    draft,
+    rollsBack(move) || purpose.kind !== 'promote',
+  );
   const breakGlass = useBreakGlass({
+    outsideTrain: train.outsideTrain,
     pipelineId,
     stage: stage.name,
     freight: freight.id,
@@ -112,11 +118,18 @@ export function BreakGlassDialog(draft: DraftDialogProps) {
       closeLabel={t(
         state.kind === 'choosing' ? 'dialog.cancel' : 'dialog.close',
       )}
-      actions={<OverrideButton {...view} formId={formId} />}
+      actions={
+        <OverrideButton
+          {...view}
+          formId={formId}
+          isDisabled={train.isUnconfirmed}
+        />
+      }
     >
       <form id={formId} className={styles.body} onSubmit={submit}>
         <OverrideSummary {...view} />
         <OverrideFields {...view} form={form} update={update} />
+        {train.checkbox}
         <ActionError error={breakGlass.error} title={t('panel.failed')} />
       </form>
     </Dialog>
@@ -137,7 +150,9 @@ function findScope(purpose: OverridePurpose, expiry: Expiry) {
   }
 }
 
-function OverrideButton(props: BreakGlassView & { formId: string }) {
+function OverrideButton(
+  props: BreakGlassView & { formId: string; isDisabled: boolean },
+) {
   const t = useTexts();
   const { draft, state, purpose, move, breakGlass } = props;
   if (state.kind !== 'choosing') {
@@ -171,7 +186,10 @@ function OverrideButton(props: BreakGlassView & { formId: string }) {
       destructive
       isPending={busy}
       isDisabled={
-        isPreviewing || state.refusal !== undefined || state.unmet.length > 0
+        props.isDisabled ||
+        isPreviewing ||
+        state.refusal !== undefined ||
+        state.unmet.length > 0
       }
     >
       {t(chooseLabel())}

@@ -29,6 +29,7 @@ import { PreviewWarning } from '../Changes';
 import { FreightChanges } from './FreightChanges';
 import { DraftDialogProps, draftFreightIds } from './props';
 import styles from './PromoteDialog.module.css';
+import { useTrainConfirmation } from './useTrainConfirmation';
 
 export interface PromoteDialogProps extends DraftDialogProps {
   /** Named in the title, on pages that show several components. */
@@ -57,7 +58,9 @@ export function PromoteDialog(props: PromoteDialogProps) {
   const [choice, setChoice] = useState<MoveChoice>();
   const [sourceHead, setSourceHead] = useState(false);
   const move = describeDraft(props, choice);
+  const train = useTrainConfirmation(props, rollsBack(move));
   const promote = usePromote({
+    outsideTrain: train.outsideTrain,
     pipelineId,
     stage: stage.name,
     freight: freight.id,
@@ -107,7 +110,12 @@ export function PromoteDialog(props: PromoteDialogProps) {
       }
       actions={
         hasForm ? (
-          <SubmitButton promote={promote} move={move} reason={reason} />
+          <SubmitButton
+            promote={promote}
+            move={move}
+            reason={reason}
+            isDisabled={train.isUnconfirmed}
+          />
         ) : (
           state.kind !== 'loading' && props.blockedAction?.(state.decision)
         )
@@ -140,6 +148,7 @@ export function PromoteDialog(props: PromoteDialogProps) {
         {hasForm && (
           <>
             <OtherRequests {...props} />
+            {train.checkbox}
             <TextAreaField
               label={t('dialog.reason')}
               description={t('dialog.reasonHelp')}
@@ -205,6 +214,7 @@ function SubmitButton(props: {
   promote: Promote;
   move: DraftMove;
   reason: string;
+  isDisabled: boolean;
 }) {
   const t = useTexts();
   const { state, busy, submit } = props.promote;
@@ -214,7 +224,11 @@ function SubmitButton(props: {
   const verb = chooseVerb(state, props.move);
   const hasWarnings = needsConfirmation(state.decision);
   return (
-    <Button isPending={busy} onPress={() => submit(props.reason)}>
+    <Button
+      isPending={busy}
+      isDisabled={props.isDisabled}
+      onPress={() => submit(props.reason)}
+    >
       {t(hasWarnings ? `dialog.anyway.${verb}` : `dialog.${verb}`)}
     </Button>
   );

@@ -62,12 +62,14 @@ export function useBreakGlass(options: {
   /** IDs of the stage's current freight as displayed to the user. */
   seen: string[];
   rollback: boolean | undefined;
+  outsideTrain?: true;
   /** Whether the override of the pending request has been declined. */
   isDeclined: boolean;
   /** `response` is undefined if nothing was promoted. */
   onDone(response: CreatePromotionResponse | undefined): void;
 }): BreakGlass {
   const { pipelineId, stage, freight, with: others, seen, onDone } = options;
+  const { outsideTrain } = options;
   const api = useApi(promotionsApiRef);
   const track = useActionAnalytics();
   const [idempotencyKey] = useState(newIdempotencyKey);
@@ -78,7 +80,13 @@ export function useBreakGlass(options: {
     key: `${pipelineId} ${stage} ${freight}`,
     load: async () => {
       if (others && options.mayPromote) {
-        const request = { stage, freight, with: others, dryRun: true };
+        const request = {
+          stage,
+          freight,
+          with: others,
+          outsideTrain,
+          dryRun: true,
+        };
         return (await api.createPromotion(pipelineId, request)).decision;
       }
       const { suggestion } = options;
@@ -116,6 +124,7 @@ export function useBreakGlass(options: {
     ...target,
     seen,
     rollback: options.rollback,
+    outsideTrain,
     ...forceFor(data),
     override: gates,
     request: true,

@@ -66,12 +66,13 @@ export function usePromote(options: {
   /** False only deploys an older version. */
   mark?: false;
   sourceHead?: true;
+  outsideTrain?: true;
   /** Whether the dialog calls it a rollback. */
   isRollback: boolean;
   onDone(response: CreatePromotionResponse): void;
 }): Promote {
   const { pipelineId, stage, freight, with: others, seen, onDone } = options;
-  const { rollback, mark, sourceHead, revision } = options;
+  const { rollback, mark, sourceHead, outsideTrain, revision } = options;
   const api = useApi(promotionsApiRef);
   const track = useActionAnalytics();
   const [idempotencyKey] = useState(newIdempotencyKey);
@@ -91,6 +92,7 @@ export function usePromote(options: {
     rollback,
     mark,
     sourceHead,
+    outsideTrain,
   });
   const target = useMemo<CreatePromotionRequest>(() => JSON.parse(key), [key]);
 

@@ -13,6 +13,7 @@ import {
 } from '../../model/release';
 import { Actor, Duration, Fact, RelativeTime } from '../../ui';
 import styles from './PromotionPage.module.css';
+import { useTrainHref } from '../../navigation/useTrainHref';
 
 /** Shows the actors, times, trigger and reason of a promotion. */
 export function PromotionFacts(props: {
@@ -21,6 +22,7 @@ export function PromotionFacts(props: {
 }) {
   const t = useTexts();
   const { promotion } = props;
+  const trainHref = useTrainHref();
   const { startedAt, reason, abortRequestedBy } = promotion;
   const { outcome, endedAt } = releaseOf(promotion, promotion.run);
   const targets = reportsOf(promotion, props.now.stage).filter(
@@ -62,6 +64,13 @@ export function PromotionFacts(props: {
       <Fact title={t('run.trigger')}>
         {t(`run.triggers.${promotion.trigger}`)}
       </Fact>
+      {promotion.trainId && (
+        <Fact title={t('train.train')}>
+          <Link href={trainHref(promotion.trainId)}>
+            {promotion.trainTitle}
+          </Link>
+        </Fact>
+      )}
       {reason && <Fact title={t('run.reason')}>{reason}</Fact>}
       {abortRequestedBy && (
         <AbortFact promotion={promotion} actor={abortRequestedBy} />

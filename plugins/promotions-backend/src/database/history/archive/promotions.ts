@@ -20,7 +20,7 @@ const FINISHED = "phase not in ('Pending', 'Running')";
  *   retry) or was a rollback (to prevent a return to the rolled-back freight);
  * - the latest rollback of a stage;
  * - the last finished promotion of a stage, which other pipelines read;
- * - any that a run or a current stay references.
+ * - any that a run, a current stay or an open train references.
  *
  * Within a stage and freight, the oldest goes first. Otherwise an older
  * promotion would appear to be the latest.
@@ -75,6 +75,9 @@ export async function movePromotions(
       other('last')
         .whereRaw("(last.phase <> 'Aborted' or last.started_at is not null)")
         .whereRaw('(last.finished_at, last.id) > (p.finished_at, p.id)'),
+    )
+    .whereNotExists(
+      tx('trains as t').whereRaw('t.id = p.train_id').where('t.is_open', true),
     )
     // Requires at least `keep` newer promotions.
     .whereExists(

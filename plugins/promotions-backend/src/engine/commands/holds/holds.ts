@@ -14,6 +14,7 @@ import {
   selectCandidates,
   whyProtected,
   withoutPipelinePauses,
+  ENGINE_ACTOR,
 } from '@promotions/backstage-plugin-promotions-common/internal';
 import { appendTimeline } from '../../../planner/pass/state/appended';
 import { changeFreight } from '../../../planner/pass/state/freight';
@@ -30,7 +31,7 @@ export function holdAfter(
   snapshot: EngineSnapshot,
   stage: Stage,
   freight: FreightWithStatus,
-  { rollback, decision }: Promotion,
+  { rollback, decision, trainId }: Promotion,
   actor: Actor,
   now: Date,
 ): EngineSnapshot {
@@ -75,6 +76,10 @@ export function holdAfter(
     if (existing?.explicit) {
       return snapshot;
     }
+    if (trainId && !rollback) {
+      const reason = `A train releases ${displayVersion(freight)}.`;
+      return holdForTrain(snapshot, key, { after: 'train', reason, now });
+    }
     // Replacing a hold must not change who may lift it.
     const isRecovery = existing
       ? permissionToLift(existing) === 'promote'
@@ -97,6 +102,25 @@ export function holdAfter(
     whyProtected(snapshot, stage)
     ? snapshot
     : resume(snapshot, key, actor, now);
+}
+
+/**
+ * Pauses automatic promotion, unless it is paused already. The hold is the engine's,
+ * because a user's would also keep a policy from rolling the stage back.
+ */
+export function holdForTrain(
+  snapshot: EngineSnapshot,
+  key: Pick<Hold, 'stage' | 'origin'>,
+  { now, ...cause }: Pick<Hold, 'after' | 'reason'> & { now: Date },
+): EngineSnapshot {
+  return findHold(snapshot, key.stage, key.origin)
+    ? snapshot
+    : hold(snapshot, {
+        ...key,
+        ...cause,
+        by: ENGINE_ACTOR,
+        at: now.toISOString(),
+      });
 }
 
 /** Sets or replaces a hold, and adds a timeline entry. */

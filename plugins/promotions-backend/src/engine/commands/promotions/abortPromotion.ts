@@ -14,6 +14,7 @@ import { Actor } from '../../callers';
 import { endedEntry } from './endedEntry';
 import { notPendingError } from './existingPromotion';
 import { PipelineAccess } from '../../PipelineAccess';
+import { EngineSnapshot } from '../../administration/rules';
 
 /**
  * Aborts a promotion. A pending one ends immediately, a running one as soon as
@@ -40,45 +41,49 @@ export async function abortPromotion(
     ) {
       throw notPendingError(promotion);
     }
-    if (promotion.abortRequestedBy) {
-      return { result: promotion };
-    }
-    const at = now.toISOString();
-    const ends = promotion.phase === 'Pending';
-    const message = `Withdrawn by ${personName(actor.ref)}.`;
-    const abort: Partial<Promotion> = {
-      abortRequestedBy: actor.ref,
-      ...(ends && {
-        phase: 'Aborted',
-        finishedAt: at,
-        message,
-        request: undefined,
-      }),
-    };
-    const after = withPromotionUpdates(snapshot, [
-      { id: promotionId, ...abort },
-    ]);
-    return {
-      next: appendTimeline(
-        after,
-        ends
-          ? endedEntry(snapshot, promotion, {
-              phase: 'Aborted',
-              actor: actor.ref,
-              at,
-              message,
-            })
-          : {
-              at,
-              kind: 'promotion.abortRequested',
-              actor: actor.ref,
-              stage: promotion.stage,
-              freight: promotion.freight[0],
-              promotionId,
-              message: `Aborting the ${promotionName(snapshot, promotion)}.`,
-            },
-      ),
-      result: { ...promotion, ...abort },
-    };
+    const next = withAbort(snapshot, promotion, actor, now);
+    const result = next.promotions.find(it => it.id === promotionId)!;
+    return { next, result: { ...result, request: undefined } };
   });
+}
+
+/** Withdraws a pending promotion, or requests the abort of a running one. */
+export function withAbort(
+  snapshot: EngineSnapshot,
+  promotion: Promotion,
+  { ref: actor }: Pick<Actor, 'ref'>,
+  now: Date,
+): EngineSnapshot {
+  const { id, stage, freight, phase, abortRequestedBy } = promotion;
+  if (abortRequestedBy) {
+    return snapshot;
+  }
+  const at = now.toISOString();
+  if (phase === 'Pending') {
+    const message = `Withdrawn by ${personName(actor)}.`;
+    return appendTimeline(
+      withPromotionUpdates(snapshot, [
+        {
+          id,
+          abortRequestedBy: actor,
+          phase: 'Aborted',
+          finishedAt: at,
+          message,
+        },
+      ]),
+      endedEntry(snapshot, promotion, { phase: 'Aborted', actor, at, message }),
+    );
+  }
+  return appendTimeline(
+    withPromotionUpdates(snapshot, [{ id, abortRequestedBy: actor }]),
+    {
+      at,
+      kind: 'promotion.abortRequested',
+      actor,
+      stage,
+      freight: freight[0],
+      promotionId: id,
+      message: `Aborting the ${promotionName(snapshot, promotion)}.`,
+    },
+  );
 }

@@ -16,6 +16,7 @@ import { withRequestedOverrides } from './overrides';
 import { respond } from './respond';
 import { asRetry } from './retries';
 import { ResolvedSubmission } from './submission';
+import { findTrainOfRequest } from './findTrainOfRequest';
 
 /**
  * Adds a pending promotion. A pass starts it, usually the one that follows in
@@ -40,6 +41,7 @@ export function addPromotion(submission: ResolvedSubmission) {
       decision,
     );
 
+    const train = findTrainOfRequest(submission, rollback);
     const [freight, ...others] = members;
     const fresh = newPromotion({
       id,
@@ -55,6 +57,10 @@ export function addPromotion(submission: ResolvedSubmission) {
       rollback,
       now,
     });
+    if (train) {
+      fresh.promotion.trainId = train.id;
+      fresh.promotion.trainTitle = train.title;
+    }
     if (intent.sourceHead) {
       fresh.promotion.sourceHead = true;
       fresh.promotion.sourceCommits = intent.sourceCommits;

@@ -2,6 +2,7 @@ import {
   CreatePromotionRequest,
   Promotion,
   RetryPromotionRequest,
+  TrainName,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   isRollbackPromotion,
@@ -44,6 +45,8 @@ export interface PromotionIntent extends Omit<PinnedRequest, Flag> {
    */
   ifWaiting: 'refuse' | 'queue' | 'confirm';
   ifBlocked: IfBlocked;
+  /** The train that requests this rollback, to undo another. */
+  undo?: TrainName;
 }
 
 /** Converts a request of the API. No code after this reads its flags. */

@@ -43,6 +43,7 @@ function describeHold(hold: Hold, all: Hold[]): Draft['cause'] {
   const cause = {
     rollback: 'a rollback',
     outsideChange: 'a change outside Promotions',
+    train: 'a release train',
     none: 'an automatic rollback',
   }[hold.cause ?? hold.after ?? 'none'];
   return {

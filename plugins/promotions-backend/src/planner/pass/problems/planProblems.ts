@@ -112,7 +112,9 @@ function selectTracked(
   const isBusy = records.promotions.some(({ phase }) => phase === 'Running');
   return listReleases(records).flatMap(release => {
     const obstacle =
-      release.state === 'pending' && !isBusy
+      release.state === 'pending' &&
+      !isBusy &&
+      !release.promotion?.request?.awaitsTurn
         ? findObstacle(stage, release.subject.freight, watched)
         : undefined;
     return release.state === 'open' || obstacle
@@ -136,6 +138,7 @@ function findObstacle(
   return open.every(
     it =>
       (EXTERNAL_KINDS.includes(it.kind) || isArtifactWait(it)) &&
+      !it.details?.awaitsTrain &&
       !hasKnownEnd(it),
   )
     ? open.at(0)

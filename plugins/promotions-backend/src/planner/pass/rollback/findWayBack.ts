@@ -48,6 +48,9 @@ export function findWayBack(
   stage: Stage,
   options: Options,
 ): FreightWithStatus[] | undefined {
+  if (stage.promotion.forwardOnly) {
+    return undefined;
+  }
   const { from, accepts } = options;
   const search = { snapshot, stage, accepts };
   const unfinished =

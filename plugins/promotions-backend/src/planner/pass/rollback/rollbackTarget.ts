@@ -27,6 +27,7 @@ import {
   readServing,
   readVersionFacts,
   isOpen,
+  describeForwardOnly,
 } from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   CurrentFreight,
@@ -174,6 +175,9 @@ function whyNotAutomatic(
   const { entries, evidence, failure, gracePeriod } = incident;
   if (stage.promotion.manual) {
     return `The pipeline document allows only manual promotion to ${stage.name}.`;
+  }
+  if (stage.promotion.forwardOnly) {
+    return describeForwardOnly(stage);
   }
   const outsideChange = whyProtected(snapshot, stage);
   if (outsideChange !== undefined) {

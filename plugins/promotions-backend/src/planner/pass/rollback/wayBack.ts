@@ -19,6 +19,7 @@ import {
   isByHand,
   displayVersion,
   versionsIn,
+  describeForwardOnly,
 } from '@promotions/backstage-plugin-promotions-common/internal';
 import {
   CurrentFreight,
@@ -146,6 +147,9 @@ function findReturnTime(
 /** Names the newest version that would be the way back, and what rules it out. */
 function whyNoWayBack(snapshot: PipelineSnapshot, stage: Stage): NoWayBack {
   const { name } = stage;
+  if (stage.promotion.forwardOnly) {
+    return { message: describeForwardOnly(stage) };
+  }
   const [earlier] = snapshot.current
     .filter(entry => entry.stage === name)
     .flatMap(entry =>

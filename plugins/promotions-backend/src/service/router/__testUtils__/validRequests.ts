@@ -20,6 +20,7 @@ export function validRequest(
     policyId: 'p1',
     environmentId: 'e1',
     template: 'service',
+    trainId: 't1',
   };
   const freeze = {
     name: 'holidays',
@@ -67,6 +68,11 @@ export function validRequest(
       entityRef: 'component:default/podinfo',
       document: '{}',
     },
+    previewTrain: { environment: 'dev', pipelines: [id] },
+    createTrain: { environment: 'dev', pipelines: [id] },
+    approveTrain: { members: [{ id: `${id}/dev`, promotionId, plan: 'any' }] },
+    continueTrain: { members: [{ id: `${id}/dev`, action: 'retry' }] },
+    rollBackTrain: {},
     setHold: { reason: 'Because.' },
     runCanaryAction: { action: 'continue', freight, step: 2 },
     reportCondition: { status: 'True', message: 'Well.', ttl: '10m' },

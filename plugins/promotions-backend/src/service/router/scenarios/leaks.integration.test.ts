@@ -21,6 +21,8 @@ interface ApiRequest {
 
 type OperationId = keyof typeof operations;
 
+type TrainOperationId = Extract<OperationId, `${string}Train${string}`>;
+
 /** Operations that users do not call. */
 const SKIPPED: OperationId[] = ['receiveDeploymentEvent'];
 
@@ -35,7 +37,7 @@ function requestsFor({
   young,
   waiting,
   inDev,
-}: HiddenWorld): Record<OperationId, ApiRequest[]> {
+}: HiddenWorld): Record<Exclude<OperationId, TrainOperationId>, ApiRequest[]> {
   const pipeline = { id };
   const stageOf = (stage: string) => ({ id, stage });
   const inEach = <T>(make: (stage: string) => T): T[] => VISIBLE.map(make);
@@ -379,6 +381,49 @@ async function requestsForRollback({
   };
 }
 
+/** Creates a train of Ada's whose second member is in a pipeline that Ben may not view. */
+async function requestsForTrain({
+  api,
+  id,
+  hidden,
+  young,
+}: HiddenWorld): Promise<Record<TrainOperationId, ApiRequest[]>> {
+  await api.freight('1.2.0');
+  const { body: train } = await api
+    .call('post', '/trains', ADA)
+    .send({ environment: 'dev', pipelines: [id, hidden.pipelines[1]] })
+    .expect(201);
+  await api.finish(id, 'dev');
+  const params = { trainId: train.id };
+  const drafts = VISIBLE.flatMap(environment =>
+    [[], [{ pipeline: id, freight: [young] }]].map(members => ({
+      body: { environment, pipelines: [id], members },
+    })),
+  );
+  const member = { id: `${id}/dev` };
+  return {
+    previewTrain: drafts,
+    createTrain: drafts,
+    listTrains: [{}, { query: { limit: '1' } }],
+    getTrain: [{ params }],
+    approveTrain: [
+      {
+        params,
+        body: { members: [{ ...member, promotionId: 'any', plan: 'any' }] },
+      },
+    ],
+    continueTrain: [
+      {
+        params,
+        body: { members: [{ ...member, action: 'replace', freight: [young] }] },
+      },
+    ],
+    withdrawTrain: [{ params }],
+    previewTrainRollback: [{ params }],
+    rollBackTrain: [{ params, body: {} }],
+  };
+}
+
 function addressOf(
   path: string,
   { params = {}, query = {} }: ApiRequest,
@@ -467,6 +512,8 @@ describeSqlite(
       // A rollback would end the requests that the other calls need.
       const second = await setUp();
       await callAll(second, await requestsForRollback(second));
+      const third = await setUp();
+      await callAll(third, await requestsForTrain(third));
 
       expect(leaks).toEqual([]);
       // Errors reveal little, so check that most operations succeeded.
@@ -505,7 +552,7 @@ describeSqlite(
       const world = await setUp();
       const texts: string[] = [];
       const calls = requestsFor(world);
-      const lists: OperationId[] = [
+      const lists: Array<keyof typeof calls> = [
         'listPipelines',
         'getBoard',
         'getDecisions',

@@ -348,9 +348,9 @@ describe('a condition gate', () => {
       for: 0,
       sameFreight: false,
     };
-    expect(conditionRule.sameForAllFreight?.(gate)).toBe(true);
+    expect(conditionRule.sameForAllFreight?.(gate, {})).toBe(true);
     expect(
-      conditionRule.sameForAllFreight?.({ ...gate, sameFreight: true }),
+      conditionRule.sameForAllFreight?.({ ...gate, sameFreight: true }, {}),
     ).toBe(false);
   });
 });

@@ -119,11 +119,14 @@ describe('an expression gate', () => {
     ['nonsense(', true],
   ])('%s is the same for all freight: %s', (expression, same) => {
     expect(
-      expressionRule.sameForAllFreight?.({
-        kind: 'expression',
-        name: 'e',
-        expression,
-      }),
+      expressionRule.sameForAllFreight?.(
+        {
+          kind: 'expression',
+          name: 'e',
+          expression,
+        },
+        {},
+      ),
     ).toBe(same);
   });
 });

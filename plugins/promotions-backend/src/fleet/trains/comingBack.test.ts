@@ -1,0 +1,148 @@
+import { describeAnyDatabase } from '@promotions/testkit/databases';
+import {
+  COMPONENTS,
+  ShopOptions,
+  shopWorld,
+  summarize,
+} from './__testUtils__/shopWorld';
+
+const HOUR = 3_600_000;
+
+describeAnyDatabase('rolling a train back', databases => {
+  const setUp = async (options?: ShopOptions) => {
+    const shop = await shopWorld(await databases.create(), options);
+    const { id } = await shop.create();
+    const release = async () => {
+      for (const name of COMPONENTS) {
+        await shop.deploy(name, '2.0.0');
+      }
+    };
+    return { shop, id, release };
+  };
+
+  it('goes in reverse, whatever the health, and leaves a stage that only moves forward', async () => {
+    const { shop, id, release } = await setUp({
+      stages: {
+        db: ([staging, prod]) => [
+          staging,
+          { ...prod, promotion: { ...prod.promotion, forwardOnly: true } },
+        ],
+      },
+    });
+    await release();
+
+    const undo = await shop.rollBack(id);
+
+    expect(await shop.running()).toEqual(['web']);
+    await shop.deploy('web', '1.0.0', 'Failed');
+    expect(await shop.running()).toEqual(['api']);
+    await shop.deploy('api', '1.0.0');
+    expect(await shop.running()).toEqual([]);
+    expect(summarize(await shop.read(undo.id))).toEqual([
+      '1 web 1.0.0 failed',
+      '2 api 1.0.0 released',
+      '3 db leftOut',
+    ]);
+    expect(await shop.read(id)).toMatchObject({
+      state: 'rolledBack',
+      undoneBy: undo.id,
+    });
+  });
+
+  it('takes back only what has landed, and marks only what has failed', async () => {
+    const { shop, id } = await setUp();
+    await shop.deploy('db', '2.0.0');
+    await shop.deploy('api', '2.0.0', 'Failed');
+
+    const undo = await shop.rollBack(id);
+    await shop.deploy('api', '1.0.0');
+    await shop.deploy('db', '1.0.0');
+
+    expect(summarize(await shop.read(undo.id))).toEqual([
+      '1 api 1.0.0 released',
+      '2 db 1.0.0 released',
+    ]);
+    expect(summarize(await shop.read(id))).toEqual([
+      '1 db 2.0.0 rolledBack',
+      '2 api 2.0.0 rolledBack',
+      '3 web 2.0.0 withdrawn',
+    ]);
+    expect((await shop.preview()).rows.map(it => it.message)).toEqual([
+      undefined,
+      undefined,
+      'Rolled back in prod by ada. Choose the version to release it anyway.',
+    ]);
+  });
+
+  it('names and leaves a member that has had a hotfix since', async () => {
+    const { shop, id, release } = await setUp();
+    await release();
+    await shop.ship('web', '2.0.1');
+    await shop.ship('web', '2.0.1', 'prod');
+
+    const undo = await shop.rollBack(id);
+
+    expect(undo.members[0]).toMatchObject({
+      state: 'failed',
+      message: 'prod has been given 2.0.1 since the train.',
+    });
+    expect(await shop.running()).toEqual(['api']);
+  });
+
+  it('pauses automation in each stage that goes back', async () => {
+    const { shop, id, release } = await setUp();
+    await release();
+    await shop
+      .post('/policies', {
+        name: 'auto',
+        stages: ['prod'],
+        autoPromotion: true,
+      })
+      .expect(201);
+
+    await shop.rollBack(id, { mark: [] });
+    for (const name of COMPONENTS.toReversed()) {
+      await shop.deploy(name, '1.0.0');
+    }
+    await shop.ship('web', '2.1.0');
+
+    expect(await shop.running()).toEqual([]);
+  });
+
+  it('leaves out a member on request, and answers a repeated request with the same undo', async () => {
+    const { shop, id, release } = await setUp();
+    await release();
+
+    const undo = await shop.rollBack(id, { leaveOut: [shop.memberId('web')] });
+
+    expect(await shop.running()).toEqual(['api']);
+    expect((await shop.rollBack(id)).id).toBe(undo.id);
+  });
+
+  it("does not delay a card's rollback, which stops the train", async () => {
+    const { shop, id } = await setUp();
+    await shop.deploy('db', '2.0.0');
+
+    await shop.promote('db', 'prod', '1.0.0', { rollback: true }).expect(201);
+    expect(await shop.running()).toEqual(['db', 'api']);
+    await shop.deploy('db', '1.0.0');
+    await shop.deploy('api', '2.0.0');
+
+    expect(await shop.running()).toEqual([]);
+    expect((await shop.read(id)).state).toBe('stopped');
+  });
+
+  it("does not delay a card's rollback in a later wave of the undo", async () => {
+    const { shop, id, release } = await setUp();
+    await release();
+    const undo = await shop.rollBack(id);
+
+    await shop.promote('db', 'prod', '1.0.0', { rollback: true }).expect(201);
+    for (const name of ['db', 'web', 'api'] as const) {
+      await shop.deploy(name, '1.0.0');
+    }
+
+    expect(await shop.running()).toEqual([]);
+    expect((await shop.read(undo.id)).state).toBe('released');
+  });
+});

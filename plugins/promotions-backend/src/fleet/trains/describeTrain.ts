@@ -1,0 +1,318 @@
+import {
+  gateApprovePermission,
+  promotionAbortPermission,
+  promotionCreatePermission,
+  Train,
+  TrainMember,
+} from '@promotions/backstage-plugin-promotions-common';
+import {
+  completeFinding,
+  entityName,
+  formatList,
+  mainOrigins,
+  personName,
+  replacedIn,
+  withCause,
+  hasLanded,
+} from '@promotions/backstage-plugin-promotions-common/internal';
+import { memberId, StoredTrain } from '../../database/types';
+import { EngineSnapshot } from '../../engine/administration/rules';
+import { planOfMembers } from '../../engine/approvals/reviewedPlans';
+import { Actor } from '../../engine/callers';
+import { queryPipeline } from '../../engine/changePipeline';
+import { PipelineAccess } from '../../engine/PipelineAccess';
+import { pipelineName } from '../../engine/queries/getRun';
+import { inboxIn } from '../../engine/queries/inbox';
+import { Caller } from '../../permissions/Caller';
+import { stageFacts } from '../../planner/findings/collectFacts';
+import { draftFindings } from '../../planner/findings/stageFindings';
+import { listChoices } from '../../planner/trains/chooseVersions';
+import { listReplaced } from '../../planner/trains/planUndo';
+import { mapMembers } from './mapMembers';
+import {
+  listPossibleActions,
+  listUnfinished,
+  listUnstarted,
+  releasesOthers,
+} from './memberActions';
+import { nameVersions } from './namedVersions';
+import { mayInAll, VisibleMember, VisibleMembers } from './openMembers';
+import { MemberRecord, readTrain, TrainRecord } from './readTrain';
+
+const MAX_NAMED = 3;
+
+/** What only the snapshot of a member's pipeline can say. */
+interface LiveDetails extends Pick<
+  TrainMember,
+  'plan' | 'pullRequest' | 'message'
+> {
+  replaces?: string[];
+  choices?: string[];
+  mayApprove?: boolean;
+}
+
+/** Returns a train as the caller may see it. */
+export async function describeTrain(
+  access: PipelineAccess,
+  caller: Caller,
+  { train, visible }: { train: StoredTrain; visible: VisibleMembers },
+): Promise<Train> {
+  caller.prepare([
+    promotionCreatePermission,
+    promotionAbortPermission,
+    gateApprovePermission,
+  ]);
+  const record = await readTrain(access, train);
+  const { state, isPartlyReleased, waitsFor } = record.assessment;
+  const members = await describeMembers(access, caller, record, visible);
+  const awaited = waitsFor.map(index =>
+    members.find(it => it.id === memberId(record.members[index])),
+  );
+  const {
+    id,
+    title,
+    reason,
+    environment,
+    system,
+    requestedBy,
+    createdAt,
+    undoOf,
+    undoneBy,
+    closed,
+  } = train;
+  return {
+    id,
+    title,
+    reason,
+    environment,
+    system,
+    requestedBy,
+    createdAt,
+    undoOf,
+    undoneBy,
+    closedAt: closed?.at,
+    closedBy: closed?.by,
+    state,
+    isPartlyReleased,
+    message: describeState(record, members, awaited),
+    waitsFor: awaited.flatMap(it => it?.id ?? []),
+    members: members.toSorted((a, b) => a.wave - b.wave),
+    ...(state === 'released' &&
+      !undoOf && {
+        onward: [...new Set([...visible.values()].flatMap(it => it.onward))],
+      }),
+    hiddenMembers: train.members.length - members.length,
+    actions: await listTrainActions(record, visible),
+  };
+}
+
+async function describeMembers(
+  access: PipelineAccess,
+  caller: Caller,
+  record: TrainRecord,
+  visible: VisibleMembers,
+): Promise<TrainMember[]> {
+  const { train, assessment } = record;
+  const mayGoOn = await mayInAll(
+    visible,
+    promotionCreatePermission,
+    listUnstarted(record),
+  );
+  const shown = record.members.filter(it => visible.has(memberId(it)));
+  const described = await mapMembers(shown, async member => {
+    const place = visible.get(memberId(member))!;
+    const assessed = assessment.members[record.members.indexOf(member)];
+    const isLive =
+      !train.closed && !member.leftOut && assessed.state !== 'released';
+    const live = isLive
+      ? await readLiveDetails(access, caller, member, place)
+      : {};
+    const mayPromote = await place.may(promotionCreatePermission);
+    const actions = listPossibleActions(record, member).filter(
+      it => mayPromote && (mayGoOn || !releasesOthers(it)),
+    );
+    const first = member.attempts.find(hasLanded) ?? member.promotion;
+    const planned = first ? listReplaced(first) : [];
+    const replaces = first?.startedAt ? planned : (live.replaces ?? planned);
+    const freight = member.promotion?.freight ?? member.freight;
+    return {
+      member,
+      place,
+      assessed,
+      live,
+      actions,
+      lists: { freight, replaces, choices: live.choices ?? [] },
+    };
+  });
+  const known = await access.store.readFreightOf(
+    shown.map(it => it.pipelineId),
+    described.flatMap(it => Object.values(it.lists).flat()),
+  );
+  return described.map(({ member, place, assessed, live, actions, lists }) => {
+    const { choices, ...versions } = nameVersions(
+      known.filter(it => it.pipelineId === member.pipelineId),
+      lists,
+    );
+    return {
+      id: memberId(member),
+      pipeline: pipelineName(place.summary),
+      stage: member.stage,
+      wave: member.wave,
+      ...versions,
+      ...(actions.includes('replace') && { choices }),
+      state: assessed.state,
+      message: live.message ?? assessed.message,
+      promotionId: member.promotion?.id,
+      pullRequest: live.pullRequest,
+      plan: live.plan,
+      actions: live.mayApprove ? ['approve', ...actions] : actions,
+    };
+  });
+}
+
+async function readLiveDetails(
+  access: PipelineAccess,
+  caller: Caller,
+  member: MemberRecord,
+  place: VisibleMember,
+): Promise<LiveDetails> {
+  const isApprover =
+    caller.actor.kind === 'person' && (await place.may(gateApprovePermission));
+  const approver = isApprover
+    ? await caller.asApprover(place.summary, [place.stage])
+    : undefined;
+  const details = await queryPipeline(
+    access,
+    member.pipelineId,
+    snapshot => toLiveDetails(snapshot, member, approver, access.now()),
+    {
+      freight: member.freight,
+      forDisplay: true,
+    },
+  );
+  return details ?? {};
+}
+
+function toLiveDetails(
+  snapshot: EngineSnapshot,
+  member: MemberRecord,
+  approver: Actor | undefined,
+  now: Date,
+): LiveDetails {
+  const { promotion, freight } = member;
+  const stage = snapshot.pipeline.stages.find(it => it.name === member.stage);
+  if (!stage) {
+    return { message: `The stage ${member.stage} no longer exists.` };
+  }
+  const details = {
+    replaces: replacedIn(snapshot, stage.name, freight).freight,
+    choices: mainOrigins(stage.freight).flatMap(origin =>
+      listChoices({ snapshot, stage, origin }, now).map(it => it.id),
+    ),
+  };
+  if (promotion?.phase === 'Pending') {
+    const inbox = approver
+      ? inboxIn(snapshot, [stage.name], approver, now)
+      : [];
+    return {
+      ...details,
+      plan: planOfMembers(snapshot, stage, promotion.freight),
+      mayApprove: inbox.some(it => it.promotion?.id === promotion.id),
+    };
+  }
+  const facts = stageFacts(snapshot, stage);
+  const finding =
+    promotion &&
+    !member.doubt &&
+    draftFindings(facts, now).find(it => it.promotionId === promotion.id);
+  return finding
+    ? {
+        ...details,
+        message: completeFinding(finding, facts).summary,
+        pullRequest: finding.cause.url,
+      }
+    : details;
+}
+
+async function listTrainActions(
+  record: TrainRecord,
+  visible: VisibleMembers,
+): Promise<Train['actions']> {
+  const { closed, undoOf, undoneBy } = record.train;
+  const mayAbort = (members: MemberRecord[]) =>
+    mayInAll(visible, promotionAbortPermission, members);
+  const started = record.members.filter(it =>
+    it.attempts.some(
+      attempt => attempt.phase === 'Running' || hasLanded(attempt),
+    ),
+  );
+  const mayPromote = await Promise.all(
+    started.map(it => mayInAll(visible, promotionCreatePermission, [it])),
+  );
+  const mayWithdraw =
+    !closed && (await mayAbort(record.members.filter(it => !it.leftOut)));
+  const mayRollBack =
+    !undoOf &&
+    !undoneBy &&
+    mayPromote.includes(true) &&
+    (await mayAbort(listUnfinished(record)));
+  return [
+    ...(mayRollBack ? ['rollBack' as const] : []),
+    ...(mayWithdraw ? ['withdraw' as const] : []),
+  ];
+}
+
+/** @param awaited - undefined stands for a member that the caller may not view */
+function describeState(
+  { train, assessment }: TrainRecord,
+  members: TrainMember[],
+  awaited: Array<TrainMember | undefined>,
+): string {
+  const { closed, undoOf, environment } = train;
+  const failed = members.filter(it => it.state === 'failed');
+  const by = closed?.by ? ` by ${personName(closed.by)}` : '';
+  const cause = awaited.length === 1 ? awaited[0]?.message : undefined;
+  switch (assessment.state) {
+    case 'released':
+      if (undoOf) {
+        return failed.length > 0
+          ? `Ended without rolling back ${nameMembers(failed)}.`
+          : `Rolled back in ${environment}.`;
+      }
+      return `Released to ${environment}.`;
+    case 'withdrawn':
+      return withCause(
+        `Withdrawn${by}`,
+        !by && failed.length > 0
+          ? `${nameMembers(failed)} could not be requested`
+          : undefined,
+      );
+    case 'rolledBack':
+      return `Closed${by}, who requested its rollback.`;
+    case 'stopped':
+      return withCause(`Stopped at ${nameMembers(awaited)}`, cause);
+    default:
+      if (awaited.length === 0) {
+        return 'Starting the next wave.';
+      }
+      return awaited.every(it => it?.state === 'needsApproval')
+        ? `Waiting for the approval of ${nameMembers(awaited)}.`
+        : withCause(`Waiting for ${nameMembers(awaited)}`, cause);
+  }
+}
+
+function nameMembers(members: Array<TrainMember | undefined>): string {
+  const names = [
+    ...new Set(
+      members.map(it =>
+        it
+          ? entityName(it.pipeline.entityRef)
+          : 'a member that you cannot view',
+      ),
+    ),
+  ];
+  const more = names.length - MAX_NAMED;
+  return formatList(
+    more > 1 ? [...names.slice(0, MAX_NAMED), `${more} more`] : names,
+  );
+}

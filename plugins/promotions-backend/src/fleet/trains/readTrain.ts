@@ -1,0 +1,112 @@
+import {
+  assessTrain,
+  isSameFreight,
+  MemberDoubt,
+  TrainAssessment,
+  hasLanded,
+} from '@promotions/backstage-plugin-promotions-common/internal';
+import {
+  StoredMember,
+  StoredTrain,
+  TrainPromotion,
+} from '../../database/types';
+import { queryPipeline } from '../../engine/changePipeline';
+import { PipelineAccess } from '../../engine/PipelineAccess';
+import { withOutcomes } from '../../engine/queries/outcomes';
+import { findDoubt } from '../../planner/trains/findDoubt';
+import { mapMembers } from './mapMembers';
+
+export interface MemberRecord extends StoredMember {
+  /** Its promotions in this train, oldest first. */
+  attempts: TrainPromotion[];
+  /** The newest promotion of its present version, with the outcome. */
+  promotion?: TrainPromotion;
+  isUndone: boolean;
+  doubt?: MemberDoubt;
+}
+
+/** A train with the state that its members' promotions give it. */
+export interface TrainRecord {
+  train: StoredTrain;
+  members: MemberRecord[];
+  assessment: TrainAssessment;
+}
+
+export function isOfMember({ pipelineId, stage }: StoredMember) {
+  return (it: { pipelineId: string; stage: string }) =>
+    it.pipelineId === pipelineId && it.stage === stage;
+}
+
+/** Reads the promotions of a train. Its members' health is read only once it decides about the next wave. */
+export async function readTrain(
+  access: PipelineAccess,
+  train: StoredTrain,
+): Promise<TrainRecord> {
+  const { store } = access;
+  const { id, undoOf, undoneBy, openWave, closed } = train;
+  const all = await store.listTrainPromotions(undoneBy ? [id, undoneBy] : [id]);
+  const members = await mapMembers(
+    train.members,
+    async (member): Promise<MemberRecord> => {
+      const inStage = all.filter(isOfMember(member));
+      const attempts = inStage.filter(it => it.trainId === id);
+      const newest = attempts
+        .filter(it => undoOf || isSameFreight(it.freight, member.freight))
+        .slice(-1);
+      const [promotion] = await withOutcomes(store, member.pipelineId, newest);
+      const isUndone = inStage.some(
+        it => it.trainId === undoneBy && it.phase === 'Succeeded',
+      );
+      return { ...member, attempts, promotion, isUndone };
+    },
+  );
+  const started = members.filter(it => it.wave <= openWave && !it.leftOut);
+  const isBetweenWaves =
+    !closed &&
+    !undoOf &&
+    members.some(it => it.wave > openWave && !it.leftOut) &&
+    started.every(it => it.promotion?.outcome?.state === 'Succeeded');
+  return isBetweenWaves
+    ? assess(
+        train,
+        await mapMembers(members, async it =>
+          started.includes(it)
+            ? { ...it, doubt: await readDoubt(access, it) }
+            : it,
+        ),
+      )
+    : assess(train, members);
+}
+
+function assess(train: StoredTrain, members: MemberRecord[]): TrainRecord {
+  const assessment = assessTrain({
+    isUndo: train.undoOf !== undefined,
+    openWave: train.openWave,
+    closed: train.closed?.state,
+    members: members.map(it => ({
+      ...it,
+      leftOut: it.leftOut?.message,
+      hasLanded: it.attempts.some(hasLanded),
+      isPassed: it.accepted !== undefined,
+    })),
+  });
+  return { train, members, assessment };
+}
+
+async function readDoubt(
+  access: PipelineAccess,
+  { pipelineId, stage: name, freight, accepted }: StoredMember,
+) {
+  const doubt = await queryPipeline(
+    access,
+    pipelineId,
+    (snapshot): MemberDoubt | undefined => {
+      const stage = snapshot.pipeline.stages.find(it => it.name === name);
+      return stage && !snapshot.archivedAt
+        ? findDoubt(snapshot, stage, freight, access.now())
+        : { kind: 'unproven', message: `The stage ${name} no longer exists.` };
+    },
+    { freight },
+  );
+  return doubt?.kind === accepted ? undefined : doubt;
+}

@@ -1,0 +1,130 @@
+import {
+  Promotion,
+  Stage,
+} from '@promotions/backstage-plugin-promotions-common';
+import {
+  baselineIn,
+  describeForwardOnly,
+  PipelineSnapshot,
+  PromotionPlan,
+  readServing,
+  readStageRecords,
+  snapshotIndex,
+  versionIn,
+  hasLanded,
+} from '@promotions/backstage-plugin-promotions-common/internal';
+
+/** A promotion of a train's member, with what it replaced. */
+type Attempt = Promotion & Pick<PromotionPlan, 'replaces' | 'actual'>;
+
+export type UndoOfMember =
+  | { kind: 'rollBack'; freight: string[] }
+  /** A promotion is running, and has not landed. Its end shows whether it has changed the stage. */
+  | { kind: 'wait'; freight: string[] }
+  /** The train has not changed the stage, or its change is gone. */
+  | { kind: 'unchanged'; message: string }
+  | { kind: 'refuse'; message: string };
+
+/** Returns the IDs of the freight that git or the cluster had before a promotion. */
+export function listReplaced({ replaces, actual }: Attempt): string[] {
+  return actual ? actual.freight : replaces;
+}
+
+/**
+ * Decides how an undo treats a member of the train that it rolls back.
+ *
+ * @param attempts - the member's promotions, oldest first
+ */
+export function planUndo(
+  snapshot: PipelineSnapshot,
+  stage: Stage,
+  attempts: Attempt[],
+): UndoOfMember {
+  const landed = attempts.filter(hasLanded);
+  const running = attempts.find(it => it.phase === 'Running' && !hasLanded(it));
+  const [first = running] = landed;
+  if (!first) {
+    return { kind: 'unchanged', message: 'The train has not changed it.' };
+  }
+  if (stage.promotion.forwardOnly) {
+    return { kind: 'refuse', message: describeForwardOnly(stage) };
+  }
+  const released = attempts.flatMap(it => it.freight);
+  const freight = findEarlierVersions(snapshot, stage, first);
+  if (freight.length === 0) {
+    const had = first.actual?.value
+      ? `${first.actual.value}, which is not a version of the pipeline`
+      : 'no version';
+    return {
+      kind: 'refuse',
+      message: `${stage.name} had ${had} before the train.`,
+    };
+  }
+  const present = listPresentVersions(snapshot, stage, released);
+  const other = present.find(
+    id => !id || ![...released, ...freight].includes(id),
+  );
+  if (other !== undefined) {
+    const version = other ? versionIn(snapshot, other) : 'another version';
+    return {
+      kind: 'refuse',
+      message: `${stage.name} has been given ${version} since the train.`,
+    };
+  }
+  const { startedAt = '' } = landed.at(-1) ?? first;
+  const isBack =
+    present.every(id => freight.includes(id)) &&
+    snapshot.promotions.some(
+      it =>
+        it.stage === stage.name &&
+        it.phase === 'Succeeded' &&
+        it.startedAt! > startedAt,
+    );
+  if (isBack) {
+    return { kind: 'unchanged', message: 'It has been rolled back already.' };
+  }
+  return { kind: running ? 'wait' : 'rollBack', freight };
+}
+
+/** Before its first promotion, a stage has only the baseline that was found in git. */
+function findEarlierVersions(
+  snapshot: PipelineSnapshot,
+  stage: Stage,
+  first: Attempt,
+): string[] {
+  const index = snapshotIndex(snapshot);
+  const replaced = listReplaced(first).flatMap(id => index.freight(id) ?? []);
+  const isFirstRelease = first.replaces.length === 0;
+  return first.freight.flatMap(id => {
+    const { origin = '' } = index.freight(id) ?? {};
+    const earlier =
+      replaced.find(it => it.origin === origin) ??
+      (isFirstRelease
+        ? index.loaded(origin).find(it => baselineIn(stage, it))
+        : undefined);
+    return earlier && earlier.id !== id ? earlier.id : [];
+  });
+}
+
+/** Lists the IDs that the stage has or is receiving from the released origins. An empty one stands for an unknown version in git. */
+function listPresentVersions(
+  snapshot: PipelineSnapshot,
+  stage: Stage,
+  released: string[],
+): string[] {
+  const originOf = (id: string) => snapshotIndex(snapshot).freight(id)?.origin;
+  const origins = released.map(originOf);
+  const records = readStageRecords(snapshot, stage);
+  const targets = readServing(records).facts.filter(it =>
+    origins.includes(it.origin),
+  );
+  const running = records.promotions
+    .filter(it => it.phase === 'Running')
+    .flatMap(it => it.freight);
+  return [
+    ...targets.flatMap(({ promoted, inGit }) =>
+      [promoted ?? [], inGit?.freight ?? [], inGit?.value ? '' : []].flat(),
+    ),
+    ...running.filter(id => origins.includes(originOf(id))),
+  ];
+}

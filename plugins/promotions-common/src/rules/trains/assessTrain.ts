@@ -1,0 +1,193 @@
+import { isReleaseInProgress } from '../../execution/lifecycle';
+import {
+  isLiveRequest,
+  Promotion,
+  TrainMemberState,
+  TrainState,
+} from '../../model';
+
+/** Why later waves cannot rely on a member whose release has succeeded. */
+export interface MemberDoubt {
+  /**
+   * - `pending`: it can end by itself, as when a target has not reported yet.
+   * - `unproven`: nothing shows that the version runs.
+   * - `replaced`: the stage has another version now.
+   */
+  kind: 'pending' | 'unproven' | 'replaced' | 'unhealthy';
+  message: string;
+}
+
+export interface MemberFacts {
+  wave: number;
+  /** Why the train no longer includes it. */
+  leftOut?: string;
+  /** Why its promotion could not be requested. */
+  refusal?: string;
+  /** Its newest promotion, with the outcome. */
+  promotion?: Pick<
+    Promotion,
+    'phase' | 'request' | 'message' | 'outcome' | 'startedAt'
+  >;
+  /** Whether any of its promotions has changed the stage, or may have. */
+  hasLanded?: boolean;
+  /** Whether the train's undo has rolled it back. */
+  isUndone?: boolean;
+  doubt?: MemberDoubt;
+  /** In an undo, whether a user has let the next wave start before its promotion has ended. */
+  isPassed?: boolean;
+}
+
+export interface TrainFacts {
+  isUndo: boolean;
+  /** The last wave whose members may start. 0 before the first. */
+  openWave: number;
+  closed?: Extract<TrainState, 'released' | 'withdrawn' | 'rolledBack'>;
+  members: MemberFacts[];
+}
+
+export interface TrainAssessment {
+  state: TrainState;
+  /** Whether it has changed some stages, and has not released all members. */
+  isPartlyReleased: boolean;
+  members: Array<{ state: TrainMemberState; message?: string }>;
+  /** The indexes of the members that it waits for, or that have stopped it. */
+  waitsFor: number[];
+  /** What the coordinator does now. */
+  next?: { kind: 'open'; wave: number } | { kind: 'close' };
+}
+
+type Member = MemberFacts &
+  TrainAssessment['members'][number] & { index: number };
+
+/** Derives the state of a train from its members. */
+export function assessTrain(train: TrainFacts): TrainAssessment {
+  const active = train.members.filter(it => !it.leftOut);
+  const upcoming = active.map(it => it.wave).filter(it => it > train.openWave);
+  const nextWave = upcoming.length > 0 ? Math.min(...upcoming) : undefined;
+  // Only a later wave needs evidence, and an undo needs none.
+  const needsEvidence =
+    !train.closed && !train.isUndo && nextWave !== undefined;
+  const all = train.members.map((facts, index) => {
+    const member = { ...facts, doubt: needsEvidence ? facts.doubt : undefined };
+    return { ...member, ...assessMember(train, member), index };
+  });
+  const common = {
+    members: all.map(({ state, message }) => ({ state, message })),
+    isPartlyReleased:
+      all.some(it => it.hasLanded && !it.isUndone) &&
+      train.closed !== 'rolledBack' &&
+      all.some(it => !it.leftOut && it.state !== 'released'),
+  };
+  if (train.closed) {
+    return { ...common, state: train.closed, waitsFor: [] };
+  }
+  const members = all.filter(it => !it.leftOut);
+  const stopping = train.isUndo ? [] : members.filter(isStopping);
+  if (stopping.length > 0) {
+    return { ...common, state: 'stopped', waitsFor: indexesOf(stopping) };
+  }
+  const awaited = listAwaited(train, members, nextWave);
+  const step =
+    nextWave === undefined
+      ? { kind: 'close' as const }
+      : { kind: 'open' as const, wave: nextWave };
+  const isRunning =
+    awaited.length === 0 || awaited.some(it => it.state === 'running');
+  return {
+    ...common,
+    state: isRunning ? 'running' : 'waiting',
+    waitsFor: indexesOf(awaited),
+    next: awaited.length === 0 ? step : undefined,
+  };
+}
+
+const indexesOf = (members: Member[]) => members.map(({ index }) => index);
+
+function isStopping({ state, doubt }: Member): boolean {
+  return state === 'unconfirmed'
+    ? doubt?.kind !== 'pending'
+    : state === 'failed' || state === 'rolledBack';
+}
+
+function listAwaited(
+  { isUndo, openWave }: TrainFacts,
+  members: Member[],
+  nextWave: number | undefined,
+): Member[] {
+  const started = members.filter(it => it.wave <= openWave);
+  if (isUndo) {
+    return started.filter(
+      ({ state, promotion, isPassed }) =>
+        state !== 'failed' &&
+        promotion?.phase !== 'Succeeded' &&
+        !(isPassed && nextWave),
+    );
+  }
+  const unfinished = started.filter(it => it.state !== 'released');
+  // A wave opens only when it can start at once. Otherwise it could wait out a freeze,
+  // and then start although an earlier member has become unhealthy.
+  const upcoming = members.filter(
+    it => started.length === 0 || it.wave === nextWave,
+  );
+  return unfinished.length > 0
+    ? unfinished
+    : upcoming.filter(it => it.state !== 'ready');
+}
+
+function assessMember(
+  { closed, openWave }: TrainFacts,
+  member: MemberFacts,
+): TrainAssessment['members'][number] {
+  const { leftOut, refusal, promotion, isUndone, doubt } = member;
+  if (isUndone) {
+    return { state: 'rolledBack' };
+  }
+  if (leftOut ?? refusal) {
+    return {
+      state: leftOut ? 'leftOut' : 'failed',
+      message: leftOut ?? refusal,
+    };
+  }
+  if (!promotion) {
+    // The promotions of an old train are archived.
+    if (closed) {
+      return { state: closed === 'released' ? closed : 'withdrawn' };
+    }
+    return member.wave > openWave
+      ? { state: 'waiting', message: 'Waiting for its turn.' }
+      : {
+          state: 'waiting',
+          message: 'Waiting for the previous promotion to end.',
+        };
+  }
+  const { phase, request, startedAt, outcome } = promotion;
+  const message = outcome?.message || promotion.message || undefined;
+  if (phase === 'Pending') {
+    return { state: stateOfRequest({ request }), message };
+  }
+  const { state = 'Promoting' } = outcome ?? {};
+  if (isReleaseInProgress(state)) {
+    return { state: 'running', message };
+  }
+  if (state === 'Succeeded') {
+    return doubt
+      ? { state: 'unconfirmed', message: doubt.message }
+      : { state: 'released' };
+  }
+  if (state === 'RolledBack') {
+    return { state: 'rolledBack', message };
+  }
+  return { state: closed && !startedAt ? 'withdrawn' : 'failed', message };
+}
+
+function stateOfRequest({
+  request,
+}: Pick<Promotion, 'request'>): TrainMemberState {
+  if (!isLiveRequest({ request })) {
+    return 'failed';
+  }
+  if (request?.awaitsTurn) {
+    return 'ready';
+  }
+  return request && request.state !== 'waiting' ? 'needsApproval' : 'waiting';
+}

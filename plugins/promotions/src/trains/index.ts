@@ -1,0 +1,3 @@
+export { NewTrainDialog } from './NewTrainDialog';
+export { TrainList } from './TrainList';
+export { TrainPage } from './TrainPage';
