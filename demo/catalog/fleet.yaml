@@ -26,6 +26,8 @@ spec:
   type: service
   lifecycle: production
   owner: team-web
+  system: shop
+  dependsOn: [component:inventory]
 ---
 apiVersion: backstage.io/v1alpha1
 kind: Component
@@ -40,6 +42,7 @@ spec:
   type: service
   lifecycle: production
   owner: team-web
+  system: shop
 ---
 apiVersion: backstage.io/v1alpha1
 kind: Component
@@ -55,3 +58,5 @@ spec:
   type: service
   lifecycle: production
   owner: team-web
+  system: shop
+  dependsOn: [component:cart]

@@ -33,3 +33,13 @@ metadata:
 spec:
   owner: team-web
   domain: shopping
+---
+apiVersion: backstage.io/v1alpha1
+kind: System
+metadata:
+  name: shop
+  title: Shop
+  description: Its components are released together, as a train.
+spec:
+  owner: team-web
+  domain: shopping

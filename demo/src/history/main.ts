@@ -14,7 +14,7 @@ import { deployReviews } from './hostedStory';
 import { SimulatedClock } from './SimulatedClock';
 import { planFreeze, stories } from './stories';
 import { Team } from './Team';
-import { templatedStories } from './templatedStories';
+import { releaseAccounts, releaseShop, SHOP } from './templatedStories';
 import { until } from './until';
 
 async function main(): Promise<void> {
@@ -37,13 +37,16 @@ async function main(): Promise<void> {
     'reviews',
     'pricing',
   ]);
+  const teamOf = (name: string) =>
+    new Team(company, name, ids.get(`component:default/${name}`)!);
   await clock.run([
-    ...Object.entries({ ...stories, ...templatedStories }).map(
-      ([name, story]) => {
-        const id = ids.get(`component:default/${name}`)!;
-        return () => story(new Team(company, name, id));
-      },
+    ...Object.entries(stories).map(
+      ([name, story]) =>
+        () =>
+          story(teamOf(name)),
     ),
+    () => releaseAccounts(teamOf('accounts')),
+    () => releaseShop(SHOP.map(teamOf)),
     () => deployReviews(company, ids.get('component:default/reviews')!),
     () => planFreeze(company),
   ]);

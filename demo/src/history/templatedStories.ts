@@ -1,53 +1,95 @@
 import { CHANGES } from '../releases/changes';
 import { Developer } from '../shared/commit';
-import { inMinutes, WORKDAYS } from './calendar';
-import { Story } from './stories';
+import { inMinutes } from './calendar';
+import { Team } from './Team';
+import { until } from './until';
 
-/** The stories of the components that use the template. Each release delays the first start. */
-export const templatedStories: Record<string, Story> = {
-  accounts: releases('ben', [8], { waitsInStaging: true }),
-  cart: releases('wanda', [2], {
-    rollbackReason: 'Carts lose items after sign-in.',
-  }),
-  inventory: releases('wanda', [5], {
-    rollbackReason: 'Latency doubled in production.',
-  }),
-  mailer: releases('wanda', []),
-};
+/* The stories of the components that use the template. Each release delays the first start. */
 
-/**
- * Ships the first version, and then one release on each of the days.
- *
- * @param options.waitsInStaging - the last release is not promoted to prod
- * @param options.rollbackReason - the first release is rolled back
- */
-function releases(
-  developer: Developer,
-  days: number[],
-  options: { waitsInStaging?: boolean; rollbackReason?: string } = {},
-): Story {
-  const { waitsInStaging, rollbackReason: reason } = options;
-  return async team => {
-    const ship = async (freight: string, day: number) => {
-      await team.reaches(freight, 'dev');
-      await team.promote(developer, { stage: 'staging', freight });
-      if (!waitsInStaging || day !== days.at(-1)) {
-        await team.at(day, 14);
-        await team.promote(day % 2 ? 'rita' : 'rolf', {
-          stage: 'prod',
-          freight,
-        });
-      }
-    };
-    const first = await team.firstVersion();
-    await ship(first, WORKDAYS);
-    for (const day of days) {
-      await team.at(day, 11);
-      await ship(await team.release(developer, CHANGES[day]), day);
-      if (reason && day === days[0]) {
-        await team.company.clock.until(inMinutes(30 + day));
-        await team.promote('sam', { stage: 'prod', freight: first, reason });
-      }
-    }
+/** The components of the System `shop`. */
+export const SHOP = ['inventory', 'cart', 'mailer'];
+
+/** Its second release waits in staging. */
+export async function releaseAccounts(team: Team): Promise<void> {
+  await shipFirstVersion(team, 'ben');
+  await team.at(8, 11);
+  await releaseToStaging(team, 'ben', CHANGES[8]);
+}
+
+/** A train, two single releases that are rolled back, and a train that waits for its approval. */
+export async function releaseShop(teams: Team[]): Promise<void> {
+  const [inventory, cart] = teams;
+  const { backend } = inventory.company;
+  const requestTrain = async (day: number, title: string) => {
+    await inventory.at(day, 10);
+    const versions = await Promise.all(
+      teams.map((team, index) =>
+        releaseToStaging(team, 'wanda', CHANGES[day + index]),
+      ),
+    );
+    await inventory.at(day, 14);
+    const { id } = await backend
+      .as('rolf')
+      .createTrain({ system: 'shop', environment: 'production', title });
+    return { id, versions };
   };
+
+  await Promise.all(teams.map(team => shipFirstVersion(team, 'wanda')));
+  const { id, versions } = await requestTrain(9, 'Shop, gift cards');
+  await until(
+    'the train',
+    async () => (await backend.as('guest').getTrain(id)).state === 'released',
+  );
+  await releaseAndRollBack(inventory, 5, {
+    freight: versions[0],
+    reason: 'Latency doubled in production.',
+  });
+  await releaseAndRollBack(cart, 2, {
+    freight: versions[1],
+    reason: 'Carts lose items after sign-in.',
+  });
+
+  await backend.as('pia').createPolicy({
+    name: 'shop-release',
+    entities: { 'spec.system': 'shop' },
+    environments: ['production'],
+    gates: [
+      {
+        name: 'release',
+        approval: { from: ['group:default/release-managers'] },
+      },
+    ],
+  });
+  await requestTrain(1, 'Shop, weekly release');
+}
+
+async function shipFirstVersion(team: Team, developer: Developer) {
+  const freight = await team.firstVersion();
+  await team.reaches(freight, 'dev');
+  await team.promote(developer, { stage: 'staging', freight });
+  await team.promote('rita', { stage: 'prod', freight });
+}
+
+async function releaseToStaging(
+  team: Team,
+  developer: Developer,
+  change: string,
+) {
+  const freight = await team.release(developer, change);
+  await team.reaches(freight, 'dev');
+  await team.promote(developer, { stage: 'staging', freight });
+  return freight;
+}
+
+async function releaseAndRollBack(
+  team: Team,
+  day: number,
+  rollback: { freight: string; reason: string },
+) {
+  await team.at(day, 11);
+  const freight = await releaseToStaging(team, 'wanda', CHANGES[day + 2]);
+  await team.at(day, 14);
+  await team.promote('rita', { stage: 'prod', freight });
+  await team.company.clock.until(inMinutes(30 + day));
+  await team.promote('sam', { stage: 'prod', ...rollback });
 }

@@ -36,7 +36,7 @@ function section(command: Command): string {
     ),
   ]);
   return paragraphs(
-    `### ${command.name()}`,
+    `### ${[command.parent?.parent && command.parent.name(), command.name()].filter(Boolean).join(' ')}`,
     code(help.commandUsage(command)),
     sentence(command.description()),
     rows.length > 0 ? table(['Argument or option', 'Description'], rows) : '',

@@ -26,12 +26,11 @@ const DEPLOYED = deployed.map(({ name }) => name);
 const REMAINING = [
   /^newsletter warning: /,
   /^wishlist staging (deployFailed|unhealthy): /,
-  /^(cart|inventory) \w+ warning: Rolled back in prod/,
 ];
 /** The problems that the history leaves for the tour to solve, after Orders and Podinfo. */
 const UNSOLVED = [
   /^checkout staging-b (unhealthy|stalled): /,
-  /^billing prod needsApproval: /,
+  /^(billing|cart|inventory|mailer) prod needsApproval: /,
   /^search prod rolledBack: /,
 ];
 
@@ -99,7 +98,7 @@ async function expectHistory(demo: Demo) {
   const { freezes } = await new Versions(demo, 'podinfo').stage('prod');
   expectEqual(freezes.length, 1, 'upcoming freezes');
   const inbox = await get<{ items: unknown[] }>(demo, '/inbox');
-  expectEqual(inbox.items.length, 2, "requests for Rita's approval");
+  expectEqual(inbox.items.length, 5, "requests for Rita's approval");
 }
 
 async function expectCommits(demo: Demo) {
@@ -206,6 +205,8 @@ async function takeTour(demo: Demo, rita: Person, happyPath: HappyPath) {
   await rita.press(rita.page.getByRole('button', { name: /^Approve/ }));
   await new Versions(demo, 'billing').verified(invoices, 'prod');
 
+  await approveTrain(demo, rita);
+
   await rita.openPromotions('search');
   await shipNewest('search', 'prod');
   await happyPath.check(
@@ -215,6 +216,22 @@ async function takeTour(demo: Demo, rita: Person, happyPath: HappyPath) {
     /^podinfo \w+ warning: Rolled back/,
     /^alarm changed-outside: podinfo/i,
   );
+}
+
+async function approveTrain(demo: Demo, rita: Person) {
+  const { page } = rita;
+  await rita.open('/tour');
+  await page.getByRole('link', { name: 'Open Shop' }).click();
+  await rita.press(page.getByRole('link', { name: 'Shop, weekly release' }));
+  await rita.press(page.getByRole('button', { name: /^Review/ }));
+  await rita.press(
+    page.getByRole('dialog').getByRole('button', { name: /^Approve/ }),
+  );
+  for (const component of ['inventory', 'cart', 'mailer']) {
+    const [newest] = (await demo.board(component)).freight;
+    await new Versions(demo, component).verified(newest, 'prod');
+  }
+  await page.getByText('Released to production.').waitFor();
 }
 
 async function overrideFreeze(demo: Demo, sam: Person) {

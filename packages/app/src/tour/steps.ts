@@ -54,13 +54,20 @@ export const TOUR_STEPS: TourStep[] = [
     links: [page('Open your approvals', 'approvals')],
   },
   {
+    title: 'Release a train',
+    text: 'Rolf has requested the three components of Shop as one train. Open it, select Review and approve, and then Approve. Inventory goes first, and each of the others waits until the one that it depends on is verified.',
+    links: [
+      { label: 'Open Shop', path: '/catalog/default/system/shop/promotions' },
+    ],
+  },
+  {
     title: 'Follow a rollback',
     text: 'The last release of Search failed a smoke test, so a policy rolled prod back. Find it in the history, and promote the fix from staging. The task that posts to the chat only warns, because the simulated chat is down.',
     links: [pipeline('Search')],
   },
   {
     title: 'Verify a version again',
-    text: 'In the simulated cluster, break the smoke tests of search in staging, and release a new version. When verification has failed, fix the smoke tests and select Verify again. Nothing is redeployed.',
+    text: 'In the simulated cluster, break the smoke tests of search in staging, and release a new version. When verification has failed, fix the smoke tests, and select Investigate and then Verify again. Nothing is redeployed.',
     links: [cluster('search'), pipeline('Search')],
   },
   {

@@ -8,7 +8,6 @@ import {
 import {
   classifyAttempt,
   entityName,
-  isLiveRequest,
   isSameFreight,
   personName,
   whyNotRetryable,
@@ -26,7 +25,6 @@ import { retryPromotion } from '../../engine/commands/promotions/retryPromotion'
 import { rerun } from '../../engine/commands/stageRuns/rerun';
 import {
   MemberRefusedError,
-  previewMember,
   rethrowRefusal,
 } from '../../engine/commands/trains/membership';
 import { PipelineAccess } from '../../engine/PipelineAccess';
@@ -40,8 +38,16 @@ import {
 import { toMemberIntent, toMembership } from './memberRequests';
 import { mayInAll, openTrain, VisibleMembers } from './openMembers';
 import { MemberRecord, readTrain, TrainRecord } from './readTrain';
+import { previewMember } from './previewMember';
 
 type Choice = ContinueTrainRequest['members'][number];
+
+interface MemberChange {
+  choice: Choice;
+  caller: Caller;
+  /** The caller, with the environment in which the permission was checked. */
+  actor: StoredMember['requester'];
+}
 
 export type OpenedTrain = TrainRecord & { visible: VisibleMembers };
 
@@ -129,9 +135,11 @@ export async function continueTrain(
         );
       edits.set(
         choice.id,
-        await editMember(access, train, member, { choice, actor }).catch(
-          explain,
-        ),
+        await editMember(access, train, member, {
+          choice,
+          actor,
+          caller,
+        }).catch(explain),
       );
       if (choice.action === 'retry' && !member.refusal) {
         repeated.push(() =>
@@ -207,8 +215,9 @@ async function editMember(
   access: PipelineAccess,
   train: StoredTrain,
   member: MemberRecord,
-  { choice, actor }: { choice: Choice; actor: StoredMember['requester'] },
+  change: MemberChange,
 ): Promise<Partial<StoredMember>> {
+  const { choice, actor } = change;
   switch (choice.action) {
     case 'leaveOut':
       return {
@@ -228,7 +237,7 @@ async function editMember(
       };
     default:
       return {
-        ...(await checkFix(access, train, member, { choice, actor })),
+        ...(await checkFix(access, train, member, change)),
         refusal: undefined,
         accepted: undefined,
         requester: actor,
@@ -241,7 +250,7 @@ async function checkFix(
   access: PipelineAccess,
   train: StoredTrain,
   member: MemberRecord,
-  { choice, actor }: { choice: Choice; actor: Actor },
+  { choice, actor, caller }: MemberChange,
 ) {
   const { pipelineId } = member;
   if (!choice.freight) {
@@ -267,6 +276,7 @@ async function checkFix(
   const fixed = { ...member, freight };
   const { promotion, refusal } = await previewMember(
     access,
+    caller,
     await readSnapshot(access, pipelineId, { partial: true, freight }),
     {
       intent: toMemberIntent(train, fixed),
@@ -274,8 +284,8 @@ async function checkFix(
       membership: toMembership(train, fixed),
     },
   );
-  if (!promotion || !isLiveRequest(promotion)) {
-    throw new MemberRefusedError(refusal ?? promotion?.message);
+  if (!promotion) {
+    throw new MemberRefusedError(refusal);
   }
   return {
     freight,

@@ -6,8 +6,6 @@ import {
   summarize,
 } from './__testUtils__/shopWorld';
 
-const HOUR = 3_600_000;
-
 describeAnyDatabase('rolling a train back', databases => {
   const setUp = async (options?: ShopOptions) => {
     const shop = await shopWorld(await databases.create(), options);

@@ -124,7 +124,7 @@ describeAnyDatabase('composing a train', databases => {
             name: 'needs',
             relation: 'dependsOn',
             stage: 'prod',
-            version: '>=2.0.0',
+            constraint: '>=2.0.0',
           },
         ],
       },

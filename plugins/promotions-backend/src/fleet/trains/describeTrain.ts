@@ -38,6 +38,7 @@ import {
 import { nameVersions } from './namedVersions';
 import { mayInAll, VisibleMember, VisibleMembers } from './openMembers';
 import { MemberRecord, readTrain, TrainRecord } from './readTrain';
+import { VisiblePipeline } from '../../permissions/visibility/VisiblePipeline';
 
 const MAX_NAMED = 3;
 
@@ -190,7 +191,20 @@ async function readLiveDetails(
       forDisplay: true,
     },
   );
-  return details ?? {};
+  const { promotion } = member;
+  if (promotion?.phase !== 'Pending') {
+    return details ?? {};
+  }
+  // A request's message quotes its requirements, which can name a hidden stage.
+  const pipeline = await VisiblePipeline.of(
+    access.store,
+    caller,
+    place.summary,
+  );
+  const { message } = (await pipeline.narrowing(promotion)).promotion(
+    promotion,
+  );
+  return { message, ...details };
 }
 
 function toLiveDetails(

@@ -158,9 +158,14 @@ async function describeStop(
   access: PipelineAccess,
   record: TrainRecord,
 ): Promise<Notice> {
-  const { train, assessment } = record;
+  const { train, members, assessment } = record;
   const names = await nameMembers(access, record, assessment.waitsFor);
-  const { message } = assessment.members[assessment.waitsFor[0]];
+  const [first] = assessment.waitsFor;
+  // A request's message can name a stage that the requester may not view.
+  const message =
+    members[first].promotion?.phase === 'Pending'
+      ? undefined
+      : assessment.members[first].message;
   return {
     kind: 'stage-failed',
     to: await listRecipients(access, train),

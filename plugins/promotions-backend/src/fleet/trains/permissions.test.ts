@@ -123,6 +123,36 @@ describeSqlite('permissions in a train', databases => {
     expect(await shop.running()).toEqual(['db']);
   });
 
+  it('does not name a hidden stage that a member waits for', async () => {
+    const health = {
+      kind: 'condition',
+      name: 'health',
+      stage: 'staging',
+      type: 'Healthy',
+      equals: 'True',
+      for: 3_600_000,
+      sameFreight: false,
+    } as const;
+    const shop = await setUp({ gates: { db: [health] } });
+    await shop.api
+      .call(
+        'put',
+        `/pipelines/${shop.ids.db}/stages/staging/conditions/Healthy`,
+      )
+      .send({ status: 'True', ttl: '24h' })
+      .expect(200);
+    const { id, message } = await shop.create();
+    shop.api.state.policy = ({ name }, user) =>
+      user === BEN && name === 'promotions.stage.read'
+        ? where(RESOURCE_TYPE_PROMOTIONS_STAGE, 'HAS_STAGE', {
+            names: ['prod'],
+          })
+        : ALLOW;
+
+    expect(message).toContain('staging');
+    expect(JSON.stringify(await shop.read(id, BEN))).not.toContain('staging');
+  });
+
   it('shows that a hidden member exists, and nothing else about it', async () => {
     const shop = await setUp();
     const { id } = await shop.create();

@@ -17,8 +17,6 @@ import {
   findMembership,
   fleetEnvironment,
   formatList,
-  hideStages,
-  isLiveRequest,
   isSameFreight,
   listCautions,
   mainOrigins,
@@ -31,7 +29,6 @@ import {
 import { digestOf } from '../../database/changeLog/entries';
 import { memberId, StoredMember } from '../../database/types';
 import { querySnapshot } from '../../engine/changePipeline';
-import { previewMember } from '../../engine/commands/trains/membership';
 import { PipelineAccess } from '../../engine/PipelineAccess';
 import { pipelineName } from '../../engine/queries/getRun';
 import { resolveFreight } from '../../engine/queries/resolveFreight';
@@ -44,6 +41,7 @@ import { toMemberIntent, toMembership } from './memberRequests';
 import { nameVersions } from './namedVersions';
 import { planRows, Row, RowChoice } from './planRows';
 import { Selection, selectPipelines, TrainServices } from './selectPipelines';
+import { previewMember } from './previewMember';
 
 export interface PlannedTrain {
   plan: TrainPlan;
@@ -275,25 +273,15 @@ async function checkMember(
     };
   }
   const train = { id: 'preview', title: '', openWave: 0, members };
-  const { promotion, refusal } = await previewMember(access, snapshot, {
+  const { promotion, refusal } = await previewMember(access, caller, snapshot, {
     intent: toMemberIntent(train, member),
     actor: member.requester,
     membership: toMembership(train, member),
   });
-  if (!promotion || !isLiveRequest(promotion)) {
-    return { status: 'refused', message: refusal ?? promotion?.message };
+  if (!promotion) {
+    return { status: 'refused', message: refusal };
   }
-  const view = await caller.stageView(
-    snapshot.summary,
-    snapshot.pipeline.stages,
-  );
-  const warning = findWarning(
-    row,
-    hideStages(
-      promotion.decision,
-      it => !it.pipelineId && !view.sees(it.stage),
-    ),
-  );
+  const warning = findWarning(row, promotion.decision);
   if (warning && !row.isChosen) {
     return {
       status: 'needsChoice',

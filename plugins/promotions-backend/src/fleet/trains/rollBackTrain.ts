@@ -9,7 +9,6 @@ import {
 import {
   ENGINE_ACTOR,
   entityName,
-  isLiveRequest,
   personName,
   describeForwardOnly,
   hasLanded,
@@ -18,7 +17,6 @@ import { digestOf } from '../../database/changeLog/entries';
 import { newId } from '../../database/sql/ids';
 import { memberId, StoredMember, StoredTrain } from '../../database/types';
 import { queryPipeline } from '../../engine/changePipeline';
-import { previewMember } from '../../engine/commands/trains/membership';
 import { PipelineAccess } from '../../engine/PipelineAccess';
 import { pipelineName } from '../../engine/queries/getRun';
 import { Caller } from '../../permissions/Caller';
@@ -32,6 +30,7 @@ import { nameVersions } from './namedVersions';
 import { mayInAll } from './openMembers';
 import { MemberRecord } from './readTrain';
 import { findOpenPromotion } from '../../engine/commands/promotions/existingPromotion';
+import { previewMember } from './previewMember';
 
 /** How the undo treats a member of the original train. `freight` is what it goes back to. */
 interface UndoRow extends Pick<
@@ -42,6 +41,8 @@ interface UndoRow extends Pick<
   freight: string[];
   /** Whether the member has not changed its stage, but can start before the train is closed. */
   mayStart?: boolean;
+  /** Replaces a message that not every reader of the stage may see. */
+  storedRefusal?: string;
 }
 
 /** Lists what a rollback would do in each member that the caller may view. */
@@ -272,15 +273,15 @@ async function planMember(
     stage: stage.name,
     freight,
   });
-  const { promotion, refusal } = isUnderWay
-    ? { promotion: isUnderWay, refusal: undefined }
-    : await previewMember(access, snapshot, { intent, actor: caller.actor });
-  if (!promotion || !isLiveRequest(promotion)) {
-    return {
-      status: 'refused',
-      freight,
-      message: refusal ?? promotion?.message,
-    };
+  const preview = isUnderWay
+    ? undefined
+    : await previewMember(access, caller, snapshot, {
+        intent,
+        actor: caller.actor,
+      });
+  if (preview?.refusal !== undefined) {
+    const { refusal: message, storedRefusal } = preview;
+    return { status: 'refused', freight, message, storedRefusal };
   }
   const { state } = assessment.members[members.indexOf(member)];
   const hasFailed =
@@ -293,7 +294,7 @@ async function planMember(
     status: 'member',
     freight,
     hasFailed,
-    message: promotion.message || undefined,
+    message: preview?.promotion.message || undefined,
   };
 }
 
@@ -305,7 +306,8 @@ function toUndoMembers(
 ): StoredMember[] {
   const rows = all.filter(it => it.status !== 'skipped' || it.mayStart);
   const waveOf = reverseWaves(rows);
-  return rows.map(({ member, freight, status, message = '', hasFailed }) => {
+  return rows.map(({ member, freight, status, hasFailed, ...row }) => {
+    const message = row.storedRefusal ?? row.message ?? '';
     const id = memberId(member);
     const isLeftOut = leaveOut.includes(id);
     return {

@@ -214,6 +214,10 @@ describeSqlite('actions', databases => {
         { readOnly: false, destructive: true, idempotent: false },
       ]),
       ['validate', { readOnly: true, destructive: false, idempotent: true }],
+      [
+        'explain-train',
+        { readOnly: true, destructive: false, idempotent: true },
+      ],
     ]);
   });
 

@@ -1,11 +1,14 @@
 import { isDeepStrictEqual } from 'node:util';
 import { ConflictError, InputError } from '@backstage/errors';
 import {
+  Decision,
   Hold,
   PromotionRefusedError,
   Promotion,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
+  hideStages,
+  isLiveRequest,
   findMembership,
   hasAutoPromotion,
   isSameFreight,
@@ -28,6 +31,14 @@ import { Decide } from '../../planChange';
 /** The promotion of a member was refused. Every reader of its stage may see the message. */
 export class MemberRefusedError extends Error {
   override name = 'MemberRefusedError';
+
+  /** @param decision - the requirements that refuse it, which can name other stages */
+  constructor(
+    message: string,
+    readonly decision?: Decision,
+  ) {
+    super(message);
+  }
 }
 
 interface MemberChange {
@@ -129,8 +140,12 @@ export function rollBackMember(
   );
 }
 
-/** Returns the request that a member would get, with its decision, or why it would be refused. */
-export async function previewMember(
+/**
+ * Returns the request that a member would get, with its decision.
+ *
+ * @throws MemberRefusedError
+ */
+export async function dryRunMember(
   access: PipelineAccess,
   initial: EngineSnapshot,
   {
@@ -138,7 +153,7 @@ export async function previewMember(
     actor,
     membership,
   }: { intent: PromotionIntent; actor: Actor; membership?: TrainMembership },
-): Promise<{ promotion?: Promotion; refusal?: string }> {
+): Promise<Promotion> {
   const decide: Decide<Promotion | undefined> = async (snapshot, now) => {
     const joined = membership
       ? withMembership(snapshot, intent.stage, membership)
@@ -154,19 +169,20 @@ export async function previewMember(
     };
     return { next, result: undefined, complete: find };
   };
-  try {
-    return {
-      promotion: await changePipeline(access, initial.pipelineId, decide, {
-        initial,
-        dryRun: true,
-      }),
-    };
-  } catch (error) {
-    if (error instanceof MemberRefusedError) {
-      return { refusal: error.message };
-    }
-    throw error;
+  const promotion = await changePipeline(access, initial.pipelineId, decide, {
+    initial,
+    dryRun: true,
+  });
+  if (!promotion) {
+    throw new MemberRefusedError(`${intent.stage} has this version already.`);
   }
+  if (!isLiveRequest(promotion)) {
+    const { decision, message = '' } = promotion;
+    throw decision.verdict === 'Eligible'
+      ? new MemberRefusedError(message)
+      : toRefusal(decision);
+  }
+  return promotion;
 }
 
 /**
@@ -288,12 +304,21 @@ async function request(
 export function rethrowRefusal(error: unknown): never {
   if (error instanceof PromotionRefusedError) {
     const { decision, message } = error;
-    // The error's own message can name stages that a reader of this one may not view.
-    throw new MemberRefusedError(
-      decision.verdict === 'Eligible' ? message : waitingFor(decision),
-    );
+    throw decision.verdict === 'Eligible'
+      ? new MemberRefusedError(message)
+      : toRefusal(decision);
   }
   throw error instanceof ConflictError || error instanceof InputError
     ? new MemberRefusedError(error.message)
     : error;
+}
+
+function toRefusal(decision: Decision): MemberRefusedError {
+  const message = waitingFor(decision);
+  const namesOtherStage =
+    message !== waitingFor(hideStages(decision, () => true));
+  return new MemberRefusedError(
+    namesOtherStage ? 'Blocked by a requirement on another stage.' : message,
+    decision,
+  );
 }
