@@ -75,7 +75,7 @@ demo:
       may: Visitor with read-only access.
     - ref: user:default/ada
       name: Ada Owner
-      may: Developer in Team Payments. Promotes to staging, and requests production releases.
+      may: Developer in Team Payments. Promotes to staging, and requests releases of Billing.
     - ref: user:default/ben
       name: Ben Builder
       may: Developer in Team Payments, with the same access as Ada.

@@ -41,6 +41,7 @@ nav:
   - Release:
       - Read a stage card: guides/stage-cards.md
       - Approve, reject and freeze: guides/approvals-and-freezes.md
+      - Release several components together: guides/trains.md
       - Release from CI: guides/release-from-ci.md
       - Ship a hotfix: guides/hotfixes.md
   - Oversee many components:

@@ -126,7 +126,20 @@ run(async () => {
     await sleep(IDLE_SECONDS * 1000);
     return statements;
   };
+  const requests = [];
+  for (const name of NAMES) {
+    requests.push(
+      await client.createPromotion(name, {
+        stage: 'prod',
+        freight,
+        request: true,
+      }),
+    );
+  }
   const without = await countIdle();
+  for (const { promotion } of requests) {
+    await client.abortPromotion(promotion!.id);
+  }
   const [created, { id }] = await time(() => client.createTrain(REQUEST));
   print('the request', created);
   const waiting = await countIdle();
@@ -151,7 +164,7 @@ run(async () => {
     Math.max(...(await listGaps(await client.getTrain(id)))),
   );
   line(
-    `statements in ${IDLE_SECONDS} s: waiting, no train`,
+    `statements in ${IDLE_SECONDS} s: train, single requests`,
     `${waiting}`,
     `${without}`,
   );

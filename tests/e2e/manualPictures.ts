@@ -166,6 +166,27 @@ export const pictures: Picture[] = [
       return rita.stage('prod');
     },
   },
+  {
+    name: 'train-light',
+    browser: { width: 1280 },
+    async open(rita) {
+      const { page } = rita;
+      await rita.open('/promotions/trains');
+      await rita.press(
+        page.getByRole('link', { name: 'Shop, weekly release' }),
+      );
+      await rita.press(rita.button('Review and approve'));
+      await rita.press(rita.button('Approve 3'));
+      await page
+        .getByRole('article', { name: /Cart/ })
+        .getByText(/deploying/)
+        .waitFor({ timeout: 90_000 });
+      return [
+        page.getByRole('heading', { name: 'Shop, weekly release' }),
+        page.getByRole('list', { name: 'Waves' }),
+      ];
+    },
+  },
 ];
 
 /** A button or a link on the card of prod. */

@@ -78,6 +78,7 @@ async function rollOut(
     const waiting = await startWaiting(cluster, replica, PIPELINES[n]);
     journeys.push(...(await replaceUnderLoad(cluster, running, replica)));
     report.injected('replaced replica');
+    problems.push(...(await checkTrains(cluster, replica)));
     for (const work of [...throughout, ...waiting]) {
       problems.push(...(await work.checkAfterReading(replica)));
     }
@@ -99,6 +100,22 @@ async function rollOut(
       trace: await run.trace(),
     })),
   ];
+}
+
+/** Checks that trains are refused until the last replica is replaced. */
+async function checkTrains(
+  cluster: TestCluster,
+  replica: Replica,
+): Promise<string[]> {
+  const body = { pipelines: ['unknown'], environment: 'prod' };
+  const { status } = await cluster
+    .clientOf(replica)
+    .call('/promotions/trains', { method: 'POST', body });
+  // Once trains are allowed, the request fails for its unknown pipeline.
+  const expected = replica === cluster.replicas.at(-1) ? 404 : 409;
+  return status === expected
+    ? []
+    : [`A new train got HTTP ${status} instead of ${expected}.`];
 }
 
 async function startWaiting(

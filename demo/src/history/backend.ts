@@ -21,7 +21,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 const MAX_SIGNAL_WAIT_MS = 2_000;
 
 /** The users who act in the stories. Mocked users have no groups, so each needs the roles by name. */
-const ACTORS = ['ada', 'ben', 'wanda', 'rita', 'rolf', 'sam'].map(
+const ACTORS = ['ada', 'ben', 'wanda', 'rita', 'rolf', 'sam', 'pia'].map(
   name => `user:default/${name}`,
 );
 

@@ -21,13 +21,18 @@ exports.up = async function up(knex) {
     table
       .integer('wakeups')
       .notNullable()
-      .comment('Changes that the coordinator has not handled');
+      .comment('Counts the changes to the train and its members');
+    table
+      .integer('handled')
+      .notNullable()
+      .defaultTo(0)
+      .comment('The last of the wakeups that the coordinator has handled');
     table.unique(['idempotency_key'], { indexName: 'trains_idempotency_uniq' });
-    table.unique(['undo_of'], { indexName: 'trains_undo_uniq' });
+    table.index(['undo_of'], 'trains_undo_idx');
     table.index(['system', 'id'], 'trains_system_idx');
   });
   await knex.raw(
-    'create index trains_due_idx on trains (id) where wakeups > 0',
+    'create index trains_due_idx on trains (id) where wakeups > handled',
   );
 
   await knex.schema.createTable('train_members', table => {

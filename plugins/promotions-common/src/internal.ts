@@ -941,6 +941,7 @@ export {
   isRollbackPromotion,
   promotionNoun,
   promotionPhrase,
+  markedBy,
   rolledBackBy,
 } from './versions/rollbackPromotion';
 export {

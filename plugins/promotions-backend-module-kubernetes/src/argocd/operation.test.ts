@@ -7,7 +7,7 @@ import assert from 'node:assert';
 import { Application, REFRESH } from './application';
 import { SyncContext } from './context';
 import { buildHealthChecks } from './healthCheck';
-import { Attempt, cancellation, nextAction } from './operation';
+import { SyncAttempt, cancellation, nextAction } from './operation';
 import { toPatch } from './patches';
 import { isSyncingPromoted } from './termination';
 
@@ -69,7 +69,7 @@ describe.each([
 
   it('changes the Application every ten seconds', async () => {
     const application = { ...app(PRUNING), ...request };
-    let attempt: Attempt = REFRESHED;
+    let attempt: SyncAttempt = REFRESHED;
     const patches = [];
     for (let poll = 0; poll < 5; poll++) {
       const progress = await nextPatch(application, step(), attempt);

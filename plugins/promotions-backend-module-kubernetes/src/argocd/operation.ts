@@ -67,7 +67,7 @@ export const attemptSchema = z.object({
   receipt: receiptSchema.optional(),
 });
 
-export type Attempt = z.output<typeof attemptSchema>;
+export type SyncAttempt = z.output<typeof attemptSchema>;
 
 export type SyncProgress =
   | { status: 'Succeeded'; revisions: string[] }
@@ -75,7 +75,7 @@ export type SyncProgress =
   | {
       status: 'Running';
       message: string;
-      attempt: Attempt;
+      attempt: SyncAttempt;
       request?: ApplicationRequest;
       waitingFor?: StepRecord['waitingFor'];
       /** Whether Argo CD is deploying the step's version, and waits for nothing else. */
@@ -87,7 +87,7 @@ interface SyncPoll {
   application: Application;
   context: SyncContext;
   /** The stored state without `pendingSince`, so that a result resets that timer by default. */
-  attempt: Attempt;
+  attempt: SyncAttempt;
   pendingSince: number;
   limits: SyncLimits;
 }
@@ -99,7 +99,7 @@ interface SyncPoll {
 export async function nextAction(
   application: Application,
   context: SyncContext,
-  last: Attempt | undefined,
+  last: SyncAttempt | undefined,
   limits: SyncLimits = {},
 ): Promise<SyncProgress> {
   const progress = await decide({
@@ -156,10 +156,10 @@ async function decide(poll: SyncPoll): Promise<SyncProgress> {
 function startPoll(
   application: Application,
   context: SyncContext,
-  last: Attempt | undefined,
+  last: SyncAttempt | undefined,
 ) {
   const { operation, status } = application;
-  const { pendingSince = Date.now(), ...attempt }: Attempt = last ?? {
+  const { pendingSince = Date.now(), ...attempt }: SyncAttempt = last ?? {
     refreshes: 0,
     previousSync: operation ? undefined : status?.operationState?.finishedAt,
   };

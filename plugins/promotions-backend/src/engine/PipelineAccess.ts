@@ -42,6 +42,8 @@ export interface PipelineAccess extends RulesAccess {
       | { message: string; unfinished?: true; transient?: true }
     >;
   };
+  /** Absent if this is the only replica. */
+  hasReplicaWithoutTrains?(): Promise<boolean>;
   refresher?: InputRefresher;
   setup?: SetupChecks;
 }

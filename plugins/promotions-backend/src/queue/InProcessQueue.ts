@@ -85,6 +85,10 @@ export class InProcessQueue implements WorkQueue {
     this.#scanner.schedule(at);
   }
 
+  async hasReplicaWithoutTrains() {
+    return false;
+  }
+
   scanNow() {
     this.#scanner.scanNow();
   }

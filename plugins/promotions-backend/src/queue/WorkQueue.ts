@@ -39,6 +39,8 @@ export interface WorkQueue {
   schedule(at: string): void;
   /** Scans for due work immediately. */
   scanNow(): void;
+  /** Whether a connected replica would start a train's members out of turn. */
+  hasReplicaWithoutTrains(): Promise<boolean>;
   start(options: { due: DueWork; handlers: WorkHandlers }): void;
   /**
    * Stops taking work, waits for running work, and leaves the rest to other

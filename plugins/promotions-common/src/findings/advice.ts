@@ -65,7 +65,7 @@ export function adviceFor(
   return stuck ? replaceWaiting(advice, stuck) : advice;
 }
 
-/** Says which question speaks against going back. */
+/** Adds the failed check of the rollback to the action. */
 function withDoubt(action: Advice, finding: Draft, facts: StageFacts): Advice {
   const assessed =
     ['rollBack', 'chooseVersion'].includes(action.kind) &&

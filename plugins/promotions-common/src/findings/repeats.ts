@@ -2,14 +2,24 @@ import { Condition, Finding, isInGroup, needsAttention } from '../model';
 
 /** Whether a finding's cause is the message of a condition. Of several conditions, it has that of the first. */
 export function quotesCondition(
-  { cause }: Finding,
-  { type, target }: Pick<Condition, 'type' | 'target'>,
+  { kind, cause }: Finding,
+  {
+    type,
+    target,
+    status,
+  }: Pick<Condition, 'type' | 'target'> & Partial<Pick<Condition, 'status'>>,
 ): boolean {
-  const first = cause.conditions?.at(0);
+  const first =
+    kind === 'drifted' ? { type: 'Drifted', target } : cause.conditions?.at(0);
+  // While a deployment waits for a check, `Deployed` has that check's message.
+  const isWaiting =
+    kind !== 'drifted' && type === 'Deployed' && status === 'Unknown';
   return (
     cause.message !== undefined &&
-    first?.type === type &&
-    first.target === target
+    first !== undefined &&
+    (isWaiting
+      ? (target ?? first.target) === first.target
+      : first.type === type && first.target === target)
   );
 }
 
@@ -46,9 +56,9 @@ function hasSameCause(earlier: Finding, later: Finding): boolean {
   const condition = conditions?.at(0);
   // A run that waits for a failing check has stored that check's message.
   const isRunAndCheck =
-    later.detailOf === earlier.kind &&
     earlier.cause.conditions !== undefined &&
-    isInGroup(later, 'run');
+    (later.kind === 'deploying' ||
+      (later.detailOf === earlier.kind && isInGroup(later, 'run')));
   return (
     earlier.cause.message !== undefined &&
     (earlier.cause.message === message ||

@@ -63,7 +63,7 @@ export const gateFields = {
     from: z
       .array(text)
       .describe(
-        "Full, lowercase entity refs of users and groups, or `owner` for the entity's owner.",
+        "Full, lowercase entity refs of users and groups, or `owner` for the entity's owner. If empty, any user who may promote can approve.",
       ),
     preventSelfApproval: flag.describe(
       "If true, the requester's own approval does not count.",

@@ -41,6 +41,12 @@ export const rollbackFields = {
     .describe(
       'For an automatic rollback in an environment, the id of the promotion whose plan it runs.',
     ),
+  undo: z
+    .object({
+      marks: flag.describe('Whether `from` is marked as rolled back.'),
+    })
+    .optional()
+    .describe('Present if the rollback of a train has requested it.'),
   calledOff: flag
     .optional()
     .describe(

@@ -6,7 +6,7 @@ import {
 } from '../model';
 import { own } from '../lib/own';
 import { compareInstants } from '../lib/time/instant';
-import { rolledBackBy } from '../versions/rollbackPromotion';
+import { markedBy } from '../versions/rollbackPromotion';
 
 export * from '../versions/rollbackPromotion';
 
@@ -30,7 +30,7 @@ export function withRollbackMarks<S extends PipelineSnapshot>(
   snapshot: S,
   promotion: Promotion,
 ): S {
-  const from = rolledBackBy(promotion);
+  const from = markedBy(promotion);
   return withMark(snapshot, from, promotion.stage, markOf(promotion));
 }
 

@@ -102,7 +102,7 @@ export function differsInMarks(
   if (!rollback) {
     return false;
   }
-  const isMarking = rollback.from.length > 0;
+  const isMarking = rollback.undo?.marks ?? rollback.from.length > 0;
   return rulesOutMarks(goal)
     ? isMarking
     : goal.kind === 'rollBack' && !isMarking;

@@ -8,6 +8,13 @@ export function rolledBackBy({ rollback, rollbackOf }: Promotion): string[] {
   return rollback?.from ?? (rollbackOf === undefined ? [] : [rollbackOf]);
 }
 
+/** Returns the ids of the freight that a promotion marks. A train also takes back versions that are not bad. */
+export function markedBy(promotion: Promotion): string[] {
+  return promotion.rollback?.undo?.marks === false
+    ? []
+    : rolledBackBy(promotion);
+}
+
 export function isRollbackPromotion(promotion: Promotion | undefined): boolean {
   return promotion !== undefined && rolledBackBy(promotion).length > 0;
 }

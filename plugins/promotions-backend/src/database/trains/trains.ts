@@ -21,6 +21,8 @@ import {
 } from '../types';
 import { Alert } from '../types/outboxMessages';
 
+const IS_DUE = 'wakeups > handled';
+
 interface TrainRow extends TrainFence {
   definition: string;
   wakeups: number;
@@ -126,28 +128,32 @@ export async function wakeTrains(
   );
 }
 
-/** Returns the number of unhandled changes, to pass to {@link settleTrain} after they are handled. */
-export async function countWakeups(tx: Knex, id: string): Promise<number> {
-  return (
-    (await tx<TrainRow>('trains').where({ id }).first('wakeups'))?.wakeups ?? 0
-  );
+/** Returns the number of changes so far, for {@link settleTrain}. Undefined if all are handled. */
+export async function countWakeups(
+  tx: Knex,
+  id: string,
+): Promise<number | undefined> {
+  const row = await tx<TrainRow>('trains')
+    .where({ id })
+    .whereRaw(IS_DUE)
+    .first('wakeups');
+  return row?.wakeups;
 }
 
-/** The train stays due if a change has arrived since `wakeups` was read. */
+/** The counters only grow, so a slow replica cannot erase a change that it has not seen. */
 export async function settleTrain(
   tx: Knex,
   id: string,
   wakeups: number,
 ): Promise<void> {
-  await tx('trains').where({ id, wakeups }).update({ wakeups: 0 });
+  await tx('trains')
+    .where({ id })
+    .where('handled', '<', wakeups)
+    .update({ handled: wakeups });
 }
 
 export function dueTrains(tx: Knex, limit: number): Promise<string[]> {
-  return tx('trains')
-    .whereRaw('wakeups > 0')
-    .orderBy('id')
-    .limit(limit)
-    .pluck('id');
+  return tx('trains').whereRaw(IS_DUE).orderBy('id').limit(limit).pluck('id');
 }
 
 export async function getTrain(

@@ -26,8 +26,6 @@ export interface StoredMember {
   refusal?: string;
   /** The doubt about its release despite which a user has let the train go on. */
   accepted?: MemberDoubt['kind'];
-  /** How often the train has repeated its failed checks. */
-  reruns?: number;
   /** In an undo, whether the version that it replaces is marked as bad. */
   marks?: boolean;
 }
@@ -41,7 +39,10 @@ export interface StoredTrain extends TrainFence {
   requestedBy: string;
   createdAt: string;
   undoOf?: string;
-  undoneBy?: string;
+  /** IDs of the trains that roll it back, oldest first. A later one completes an earlier one. */
+  undos?: string[];
+  /** The IDs of the freight of all selected stages, also of skipped ones, for a train that continues it. */
+  selection?: Array<{ pipelineId: string; freight: string[] }>;
   members: StoredMember[];
   /** Set once every member has its request. Until then, a refusal withdraws the train. */
   isRequested?: boolean;

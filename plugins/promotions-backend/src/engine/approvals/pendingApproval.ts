@@ -80,7 +80,10 @@ export function listApprovers(
 }
 
 /** The approvals of steps and of an undo's members arise one by one, so each is requested on its own. */
-export function isAskedByTrain({ promotion, step }: PendingApproval): boolean {
+export function isRequestedByTrain({
+  promotion,
+  step,
+}: PendingApproval): boolean {
   return promotion?.trainId !== undefined && !promotion.rollback && !step;
 }
 

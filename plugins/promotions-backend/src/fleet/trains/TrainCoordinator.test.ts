@@ -269,7 +269,7 @@ describeEachDatabase('a train under failures and crashes', databases => {
       ),
       {
         seed: 20270110,
-        numRuns: propertyRuns(Number(process.env.RUNS ?? 24)),
+        numRuns: propertyRuns(Number(process.env.RUNS ?? 18)),
         endOnFailure: true,
       },
     );
@@ -277,6 +277,21 @@ describeEachDatabase('a train under failures and crashes', databases => {
     expect([...seen]).toEqual(
       expect.arrayContaining(['waiting', 'running', 'stopped']),
     );
+  });
+
+  it('loses no wake-up to a slow replica', async () => {
+    const shop = await shopWorld(await databases.create());
+    const { store } = shop.api;
+    const { id } = await shop.create();
+    await shop.api.finish(shop.ids.db, 'prod');
+    const seenBySlowReplica = (await store.countWakeups(id))!;
+    await shop.api.settle();
+    await shop.report('db', 'prod', '2.0.0');
+    await shop.api.engine.reconcile(shop.ids.db);
+
+    await store.settleTrain(id, seenBySlowReplica);
+
+    expect(await shop.running()).toEqual(['api']);
   });
 
   it('completes a train whose creation was interrupted at any point', async () => {

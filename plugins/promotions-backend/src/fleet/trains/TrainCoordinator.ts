@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { ConflictError, NotFoundError } from '@backstage/errors';
 import {
+  TrainMembership,
   ENGINE_ACTOR,
   hasLanded,
 } from '@promotions/backstage-plugin-promotions-common/internal';
@@ -48,7 +49,10 @@ export class TrainCoordinator implements WorkHandler {
   async #settle(id: string): Promise<void> {
     const { store } = this.access;
     const wakeups = await store.countWakeups(id);
-    while (wakeups > 0) {
+    if (wakeups === undefined) {
+      return;
+    }
+    for (;;) {
       const train = (await store.getTrain({ id }))!;
       try {
         if (!(await this.#advance(train))) {
@@ -122,22 +126,21 @@ export class TrainCoordinator implements WorkHandler {
       const { pipelineId, ...membership } = stored.find(isOfMember(member)) ?? {
         pipelineId: undefined,
       };
+      const { state, hasTurn } = assessment.members[members.indexOf(member)];
       if (train.closed || member.leftOut) {
-        const isReleased =
-          assessment.members[members.indexOf(member)].state === 'released';
         // An undo can have a request without a membership.
         if (pipelineId || member.promotion?.phase === 'Pending') {
-          await this.#leave(train, member, isReleased);
+          await this.#leave(train, member, state === 'released');
         }
         return [];
       }
-      const isStored = isDeepStrictEqual(
-        membership,
-        toMembership(train, member),
-      );
+      const wanted = toMembership(train, member, hasTurn);
+      const isStored = isDeepStrictEqual(membership, wanted);
       const update = member.refusal
         ? undefined
-        : await this.#syncMember(train, member, isStored).catch(toRefusal);
+        : await this.#syncMember(train, member, wanted, isStored).catch(
+            toRefusal,
+          );
       return update ? [[memberId(member), update] as const] : [];
     });
     return new Map(updates.flat());
@@ -166,6 +169,7 @@ export class TrainCoordinator implements WorkHandler {
   async #syncMember(
     train: StoredTrain,
     member: MemberRecord,
+    membership: TrainMembership,
     isStored: boolean,
   ): Promise<MemberUpdate> {
     const change = {
@@ -173,7 +177,6 @@ export class TrainCoordinator implements WorkHandler {
       train,
       actor: member.requester,
     };
-    const membership = toMembership(train, member);
     if (!train.undoOf) {
       if (!isStored) {
         await joinTrain(this.access, membership, {

@@ -1,11 +1,14 @@
 import { ConflictError, InputError } from '@backstage/errors';
 import {
+  compareFreight,
+  Freight,
   artifactVersion,
   ContinueTrainRequest,
   promotionAbortPermission,
   promotionCreatePermission,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
+  snapshotIndex,
   classifyAttempt,
   entityName,
   isSameFreight,
@@ -21,7 +24,6 @@ import {
 import { Actor } from '../../engine/callers';
 import { readSnapshot } from '../../engine/changePipeline';
 import { submitPromotion } from '../../engine/commands/promotions/createPromotion';
-import { retryPromotion } from '../../engine/commands/promotions/retryPromotion';
 import { rerun } from '../../engine/commands/stageRuns/rerun';
 import {
   MemberRefusedError,
@@ -36,9 +38,10 @@ import {
   releasesOthers,
 } from './memberActions';
 import { toMemberIntent, toMembership } from './memberRequests';
-import { mayInAll, openTrain, VisibleMembers } from './openMembers';
+import { mayInAll, loadVisibleTrain, VisibleMembers } from './openMembers';
 import { MemberRecord, readTrain, TrainRecord } from './readTrain';
 import { previewMember } from './previewMember';
+import { toRetryIntent } from '../../engine/commands/promotions/intent';
 
 type Choice = ContinueTrainRequest['members'][number];
 
@@ -49,17 +52,17 @@ interface MemberChange {
   actor: StoredMember['requester'];
 }
 
-export type OpenedTrain = TrainRecord & { visible: VisibleMembers };
+export type VisibleTrain = TrainRecord & { visible: VisibleMembers };
 
 /** Runs a change on the present state of a train, and again if its coordinator has written first. */
 export async function changeTrain<T>(
   access: PipelineAccess,
   caller: Caller,
   id: string,
-  change: (opened: OpenedTrain) => Promise<T>,
+  change: (opened: VisibleTrain) => Promise<T>,
 ): Promise<T> {
   for (;;) {
-    const { train, visible } = await openTrain(access, caller, id);
+    const { train, visible } = await loadVisibleTrain(access, caller, id);
     try {
       return await change({ ...(await readTrain(access, train)), visible });
     } catch (error) {
@@ -107,7 +110,7 @@ export function withdrawTrain(
 }
 
 /**
- * Retries, replaces, leaves out or passes members. All choices are checked before any is applied.
+ * Retries, replaces, leaves out or passes members. Retries are requested last, and can still be refused.
  *
  * @throws NotAllowedError, InputError or ConflictError
  */
@@ -174,7 +177,7 @@ function assertOpen({ closed }: StoredTrain): void {
 
 async function authorizeChoice(
   caller: Caller,
-  opened: OpenedTrain,
+  opened: VisibleTrain,
   { id, action }: Choice,
 ) {
   const { train, members, visible, assessment } = opened;
@@ -233,7 +236,6 @@ async function editMember(
         refusal: undefined,
         accepted: undefined,
         requester: actor,
-        reruns: (member.reruns ?? 0) + 1,
       };
     default:
       return {
@@ -273,17 +275,30 @@ async function checkFix(
       'The train has this version already. Retry it instead.',
     );
   }
+  const snapshot = await readSnapshot(access, pipelineId, {
+    partial: true,
+    freight: [...freight, ...member.freight],
+  });
+  const index = snapshotIndex(snapshot);
+  const keepsOldVersion = (fix: Freight) =>
+    index.current(member.stage, fix.origin) === fix.id &&
+    member.freight.some(
+      id =>
+        index.freight(id)?.origin === fix.origin &&
+        compareFreight(index.freight(id)!, fix) < 0,
+    );
+  // That would leave the member out, which needs the permission to promote the others.
+  if (fixes.some(keepsOldVersion)) {
+    throw new MemberRefusedError(
+      `${member.stage} has this version already. Leave the member out instead.`,
+    );
+  }
   const fixed = { ...member, freight };
-  const { promotion, refusal } = await previewMember(
-    access,
-    caller,
-    await readSnapshot(access, pipelineId, { partial: true, freight }),
-    {
-      intent: toMemberIntent(train, fixed),
-      actor,
-      membership: toMembership(train, fixed),
-    },
-  );
+  const { promotion, refusal } = await previewMember(access, caller, snapshot, {
+    intent: toMemberIntent(train, fixed),
+    actor,
+    membership: toMembership(train, fixed),
+  });
   if (!promotion) {
     throw new MemberRefusedError(refusal);
   }
@@ -314,7 +329,11 @@ async function retry(
       promotion,
     )
   ) {
-    return retryPromotion(access, promotion.id, { request: true }, actor);
+    const intent = {
+      ...toRetryIntent(promotion, { request: true }),
+      memberOf: train.id,
+    };
+    return submitPromotion(access, pipelineId, { intent, actor });
   }
   if (
     run?.state === 'Failed' &&
@@ -324,7 +343,11 @@ async function retry(
     return rerun(access, run.id, { phase }, actor);
   }
   return submitPromotion(access, pipelineId, {
-    intent: { ...toMemberIntent(train, member), plan: choice.plan },
+    intent: {
+      ...toMemberIntent(train, member),
+      plan: choice.plan,
+      memberOf: train.id,
+    },
     actor,
   });
 }

@@ -1,6 +1,7 @@
 import { Stage } from '@promotions/backstage-plugin-promotions-common';
 import { declared } from '@promotions/testkit/api';
 import { describeAnyDatabase } from '@promotions/testkit/databases';
+import { brokenDocument } from '@promotions/testkit/fixtures';
 import {
   COMPONENTS,
   ShopOptions,
@@ -36,6 +37,27 @@ describeAnyDatabase('composing a train', databases => {
       '2 web 2.0.0 member',
       'api 2.0.0 skipped',
     ]);
+  });
+
+  it('names a component whose document is invalid', async () => {
+    const shop = await setUp();
+    const { id } = await shop.api.store.savePipelineDocument(
+      brokenDocument({
+        entityRef: 'component:default/db',
+        ref: 'url:https://git.example.com/jobs.yaml',
+      }),
+      shop.api.state.now,
+    );
+
+    const { rows } = await shop.preview({
+      system: undefined,
+      pipelines: ['web', id],
+    });
+
+    expect(rows[1]).toMatchObject({
+      status: 'skipped',
+      message: 'Its pipeline document is invalid.',
+    });
   });
 
   it('needs a choice while staging is deploying, and creates nothing', async () => {
@@ -142,7 +164,27 @@ describeAnyDatabase('composing a train', databases => {
     expect((await shop.read(id)).state).toBe('released');
   });
 
-  it('continues a released train with its versions', async () => {
+  it('knows the later requirements of a member that waits for a dependency', async () => {
+    const needs = {
+      kind: 'dependency',
+      name: 'needs',
+      relation: 'dependsOn',
+      stage: 'prod',
+      constraint: '>=2.0.0',
+    } as const;
+    const shop = await setUp({
+      gates: { web: [needs, { kind: 'lock', name: 'alone', lock: 'db' }] },
+    });
+    await shop.create();
+
+    const [{ decision }] = (await shop.prod('web')).queue;
+
+    expect(decision.requirements.map(it => it.status)).not.toContain(
+      'NotEvaluated',
+    );
+  });
+
+  it('continues a released train with its versions, also with those that it skipped', async () => {
     const withRegion = (stages: Stage[]) => [
       ...stages,
       declared('asia', ['prod']),
@@ -150,10 +192,10 @@ describeAnyDatabase('composing a train', databases => {
     const shop = await setUp({
       stages: { db: withRegion, api: withRegion, web: withRegion },
     });
+    await shop.ship('api', '2.0.0', 'prod');
     const { id } = await shop.create();
-    for (const name of COMPONENTS) {
-      await shop.deploy(name, '2.0.0');
-    }
+    await shop.deploy('db', '2.0.0');
+    await shop.deploy('web', '2.0.0');
     await shop.ship('web', '3.0.0');
     await shop.ship('web', '3.0.0', 'prod');
 
@@ -166,7 +208,11 @@ describeAnyDatabase('composing a train', databases => {
           environment: 'asia',
         }),
       ),
-    ).toContain('3 web 2.0.0 member');
+    ).toEqual([
+      '1 db 2.0.0 member',
+      '2 api 2.0.0 member',
+      '3 web 2.0.0 member',
+    ]);
   });
 
   it.each([

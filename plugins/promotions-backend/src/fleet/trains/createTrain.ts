@@ -31,7 +31,12 @@ export async function createTrain(
   if (repeated) {
     return { id: repeated, isNew: false };
   }
-  const { plan, members, system, denial } = await planTrain(
+  if (await services.access.hasReplicaWithoutTrains?.()) {
+    throw new ConflictError(
+      'A replica of an earlier version is still running, and would release the members out of order. Finish the update first.',
+    );
+  }
+  const { plan, members, selection, system, denial } = await planTrain(
     services,
     caller,
     request,
@@ -54,6 +59,7 @@ export async function createTrain(
     requestedBy: caller.actor.ref,
     createdAt: now().toISOString(),
     members,
+    selection,
     openWave: 0,
   };
   const isNew = await store.insertTrain(train, key);

@@ -6,6 +6,7 @@ import {
   TrainMember,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
+  ENGINE_ACTOR,
   completeFinding,
   entityName,
   formatList,
@@ -37,12 +38,18 @@ import {
 } from './memberActions';
 import { nameVersions } from './namedVersions';
 import { mayInAll, VisibleMember, VisibleMembers } from './openMembers';
-import { MemberRecord, readTrain, TrainRecord } from './readTrain';
+import {
+  findLastUndo,
+  isOfMember,
+  MemberRecord,
+  readTrain,
+  TrainRecord,
+} from './readTrain';
 import { VisiblePipeline } from '../../permissions/visibility/VisiblePipeline';
 
 const MAX_NAMED = 3;
 
-/** What only the snapshot of a member's pipeline can say. */
+/** The fields of a member that are read from its pipeline's snapshot. */
 interface LiveDetails extends Pick<
   TrainMember,
   'plan' | 'pullRequest' | 'message'
@@ -78,7 +85,7 @@ export async function describeTrain(
     requestedBy,
     createdAt,
     undoOf,
-    undoneBy,
+    undos,
     closed,
   } = train;
   return {
@@ -90,7 +97,7 @@ export async function describeTrain(
     requestedBy,
     createdAt,
     undoOf,
-    undoneBy,
+    undoneBy: undos?.at(-1),
     closedAt: closed?.at,
     closedBy: closed?.by,
     state,
@@ -103,7 +110,7 @@ export async function describeTrain(
         onward: [...new Set([...visible.values()].flatMap(it => it.onward))],
       }),
     hiddenMembers: train.members.length - members.length,
-    actions: await listTrainActions(record, visible),
+    actions: await listTrainActions(access, record, visible),
   };
 }
 
@@ -249,17 +256,28 @@ function toLiveDetails(
 }
 
 async function listTrainActions(
+  access: PipelineAccess,
   record: TrainRecord,
   visible: VisibleMembers,
 ): Promise<Train['actions']> {
-  const { closed, undoOf, undoneBy } = record.train;
+  const { closed, undoOf } = record.train;
+  const undo = await findLastUndo(access, record.train);
+  const isLeftByUndo = (member: MemberRecord) =>
+    !undo ||
+    (undo.closed &&
+      !member.isUndone &&
+      undo.members.some(
+        it => isOfMember(member)(it) && it.leftOut?.by !== ENGINE_ACTOR,
+      ));
   const mayAbort = (members: MemberRecord[]) =>
     mayInAll(visible, promotionAbortPermission, members);
-  const started = record.members.filter(it =>
-    it.attempts.some(
-      attempt => attempt.phase === 'Running' || hasLanded(attempt),
-    ),
-  );
+  const started = record.members
+    .filter(isLeftByUndo)
+    .filter(it =>
+      it.attempts.some(
+        attempt => attempt.phase === 'Running' || hasLanded(attempt),
+      ),
+    );
   const mayPromote = await Promise.all(
     started.map(it => mayInAll(visible, promotionCreatePermission, [it])),
   );
@@ -267,7 +285,6 @@ async function listTrainActions(
     !closed && (await mayAbort(record.members.filter(it => !it.leftOut)));
   const mayRollBack =
     !undoOf &&
-    !undoneBy &&
     mayPromote.includes(true) &&
     (await mayAbort(listUnfinished(record)));
   return [
@@ -316,9 +333,12 @@ function describeState(
 }
 
 function nameMembers(members: Array<TrainMember | undefined>): string {
+  const inOrder = members.toSorted(
+    (a, b) => (a?.wave ?? Infinity) - (b?.wave ?? Infinity) || 0,
+  );
   const names = [
     ...new Set(
-      members.map(it =>
+      inOrder.map(it =>
         it
           ? entityName(it.pipeline.entityRef)
           : 'a member that you cannot view',

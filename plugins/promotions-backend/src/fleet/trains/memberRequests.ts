@@ -7,13 +7,14 @@ import {
 
 type Train = Pick<
   StoredTrain,
-  'id' | 'title' | 'reason' | 'undoOf' | 'openWave' | 'members'
+  'id' | 'title' | 'reason' | 'undoOf' | 'members'
 >;
 
 /** Returns what a member's pipeline must store about the train. */
 export function toMembership(
   train: Train,
   member: StoredMember,
+  hasTurn = false,
 ): TrainMembership {
   const expects = train.members
     .filter(
@@ -32,7 +33,7 @@ export function toMembership(
     trainId: train.id,
     title: train.title,
     freight: member.freight,
-    hasTurn: member.wave <= train.openWave,
+    hasTurn,
     ...(train.undoOf && { isUndo: true }),
     ...(expects.length > 0 && { expects }),
   };
@@ -40,7 +41,7 @@ export function toMembership(
 
 /** Returns the ordinary request of a member: one that may wait, and that only goes forward unless it is an undo's. */
 export function toMemberIntent(
-  { id, title, reason, undoOf }: Omit<Train, 'members' | 'openWave'>,
+  { id, title, reason, undoOf }: Omit<Train, 'members'>,
   {
     stage,
     freight: [freight, ...others],
@@ -59,10 +60,9 @@ export function toMemberIntent(
         ...toIntent({
           ...request,
           rollback: true,
-          mark: marks,
           requestOverride: true,
         }),
-        undo: { id, title },
+        undo: { id, title, marks },
       }
     : toIntent({ ...request, rollback: false });
 }

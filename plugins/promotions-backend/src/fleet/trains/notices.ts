@@ -76,11 +76,11 @@ export async function planNotices(
       );
   const approvalKey = ({ promotion }: MemberRecord) =>
     `${promotion!.id} ${promotion!.request!.since}`;
-  const unasked = unapproved.filter(
+  const unnotified = unapproved.filter(
     it => !notified.approvals.includes(approvalKey(it)),
   );
-  if (unasked.length > 0) {
-    send(await askApprovers(access, train, unasked));
+  if (unnotified.length > 0) {
+    send(await buildApprovalNotice(access, train, unnotified));
   } else if (unapproved.length === 0 && notified.approvals.length > 0) {
     const resolves = {
       ends: [request],
@@ -116,11 +116,11 @@ function stopKey(member: MemberRecord): string {
     memberId(member),
     member.promotion?.id,
     member.doubt?.kind,
-    member.reruns,
+    member.promotion?.outcome?.runId,
   ].join(' ');
 }
 
-async function askApprovers(
+async function buildApprovalNotice(
   access: PipelineAccess,
   train: StoredTrain,
   members: MemberRecord[],
@@ -185,10 +185,7 @@ async function describeEnd(
   record: TrainRecord,
 ): Promise<Notice> {
   const { train, assessment } = record;
-  const failed = assessment.members.flatMap((it, index) =>
-    it.state === 'failed' ? index : [],
-  );
-  const names = await nameMembers(access, record, failed);
+  const hasFailed = assessment.members.some(it => it.state === 'failed');
   const { title, environment, undoOf } = train;
   return {
     kind: 'promotion-ended',
@@ -196,9 +193,9 @@ async function describeEnd(
     title: undoOf
       ? `“${title}” has ended.`
       : `The train “${title}” was released to ${environment}.`,
-    description:
-      failed.length > 0 ? `Not rolled back: ${names ?? 'some members'}.` : '',
-    severity: failed.length > 0 ? 'high' : 'low',
+    // Its requester may not be allowed to view every member.
+    description: hasFailed ? 'Some members were not rolled back.' : '',
+    severity: hasFailed ? 'high' : 'low',
   };
 }
 

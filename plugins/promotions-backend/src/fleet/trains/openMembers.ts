@@ -65,7 +65,7 @@ export async function listVisibleMembers(
 }
 
 /** @throws NotFoundError if the train does not exist, or the caller may view none of its members */
-export async function openTrain(
+export async function loadVisibleTrain(
   access: PipelineAccess,
   caller: Caller,
   id: string,

@@ -38,6 +38,8 @@ export interface Row extends Pick<TrainPlanRow, 'status' | 'message' | 'wave'> {
   snapshot: EngineSnapshot;
   stage?: Stage;
   freight: FreightWithStatus[];
+  /** IDs of the chosen freight of all origins, also of those that do not change. */
+  selected?: string[];
   /** Whether the user has named a version, and so accepts its warnings. */
   isChosen?: boolean;
 }
@@ -145,8 +147,10 @@ function planStage(
   if (why) {
     return { freight, status: 'needsChoice', message: why };
   }
+  const selected = all.flatMap(it => it.freight?.id ?? []);
   if (freight.length === 0) {
     return {
+      selected,
       freight: all.flatMap(it => it.freight ?? []),
       status: 'skipped',
       message: `${stage.name} has this version already.`,
@@ -156,6 +160,7 @@ function planStage(
   return {
     freight,
     wave,
+    selected,
     isChosen: named.length > 0,
     status: message ? 'refused' : 'member',
     message,

@@ -5,6 +5,7 @@ import {
 } from '@backstage/catalog-model';
 import { InputError, NotAllowedError } from '@backstage/errors';
 import {
+  PipelineSummary,
   artifactVersion,
   Decision,
   promotionCreatePermission,
@@ -27,7 +28,7 @@ import {
   stageGates,
 } from '@promotions/backstage-plugin-promotions-common/internal';
 import { digestOf } from '../../database/changeLog/entries';
-import { memberId, StoredMember } from '../../database/types';
+import { memberId, StoredMember, StoredTrain } from '../../database/types';
 import { querySnapshot } from '../../engine/changePipeline';
 import { PipelineAccess } from '../../engine/PipelineAccess';
 import { pipelineName } from '../../engine/queries/getRun';
@@ -46,6 +47,7 @@ import { previewMember } from './previewMember';
 export interface PlannedTrain {
   plan: TrainPlan;
   members: StoredMember[];
+  selection: StoredTrain['selection'];
   system?: string;
   /** The first denial of a permission. */
   denial?: NotAllowedError;
@@ -86,7 +88,10 @@ export async function planTrain(
     wave: undefined,
     ...checks[going.indexOf(row)],
   }));
-  const shown = checked.map(row => toPlanRow(row, access.now()));
+  const shown = [
+    ...checked.map(row => toPlanRow(row, access.now())),
+    ...selection.invalid.map(toInvalidRow),
+  ];
   const system = findSharedSystem(rows);
   const date = access.now().toISOString().slice(0, 10);
   const plan = {
@@ -105,6 +110,10 @@ export async function planTrain(
   return {
     plan,
     members,
+    selection: rows.flatMap(
+      ({ snapshot: { pipelineId }, selected: freight }) =>
+        freight ? { pipelineId, freight } : [],
+    ),
     system,
     denial: checks.find(it => it.denial)?.denial,
   };
@@ -272,7 +281,7 @@ async function checkMember(
       wave: member.wave,
     };
   }
-  const train = { id: 'preview', title: '', openWave: 0, members };
+  const train = { id: 'preview', title: '', members };
   const { promotion, refusal } = await previewMember(access, caller, snapshot, {
     intent: toMemberIntent(train, member),
     actor: member.requester,
@@ -336,6 +345,17 @@ function toPlanRow(row: Row, now: Date): TrainPlanRow {
       replaces,
       choices: choices.map(it => it.id),
     }),
+  };
+}
+
+function toInvalidRow(summary: PipelineSummary): TrainPlanRow {
+  return {
+    id: memberId({ pipelineId: summary.id }),
+    pipeline: pipelineName(summary),
+    status: 'skipped',
+    message: 'Its pipeline document is invalid.',
+    freight: [],
+    replaces: [],
   };
 }
 

@@ -1,4 +1,5 @@
 import {
+  isReleaseInProgress,
   assessTrain,
   isSameFreight,
   MemberDoubt,
@@ -43,8 +44,8 @@ export async function readTrain(
   train: StoredTrain,
 ): Promise<TrainRecord> {
   const { store } = access;
-  const { id, undoOf, undoneBy, openWave, closed } = train;
-  const all = await store.listTrainPromotions(undoneBy ? [id, undoneBy] : [id]);
+  const { id, undoOf, undos = [], closed } = train;
+  const all = await store.listTrainPromotions([id, ...undos]);
   const members = await mapMembers(
     train.members,
     async (member): Promise<MemberRecord> => {
@@ -55,16 +56,20 @@ export async function readTrain(
         .slice(-1);
       const [promotion] = await withOutcomes(store, member.pipelineId, newest);
       const isUndone = inStage.some(
-        it => it.trainId === undoneBy && it.phase === 'Succeeded',
+        it => it.trainId !== id && it.phase === 'Succeeded',
       );
       return { ...member, attempts, promotion, isUndone };
     },
   );
-  const started = members.filter(it => it.wave <= openWave && !it.leftOut);
+  const included = members.filter(it => !it.leftOut);
+  const nextWave = Math.min(
+    ...included.filter(it => !isUnderWay(it)).map(it => it.wave),
+  );
+  const started = included.filter(it => it.wave < nextWave);
   const isBetweenWaves =
     !closed &&
     !undoOf &&
-    members.some(it => it.wave > openWave && !it.leftOut) &&
+    started.length < included.length &&
     started.every(it => it.promotion?.outcome?.state === 'Succeeded');
   return isBetweenWaves
     ? assess(
@@ -76,6 +81,16 @@ export async function readTrain(
         ),
       )
     : assess(train, members);
+}
+
+/** Whether a member needs no further start, so that the health of earlier ones no longer matters to it. */
+function isUnderWay({ promotion }: MemberRecord): boolean {
+  const { state = 'Promoting' } = promotion?.outcome ?? {};
+  return (
+    promotion !== undefined &&
+    promotion.phase !== 'Pending' &&
+    (state === 'Succeeded' || isReleaseInProgress(state))
+  );
 }
 
 function assess(train: StoredTrain, members: MemberRecord[]): TrainRecord {
@@ -109,4 +124,12 @@ async function readDoubt(
     { freight },
   );
   return doubt?.kind === accepted ? undefined : doubt;
+}
+
+export async function findLastUndo(
+  { store }: PipelineAccess,
+  { undos }: StoredTrain,
+) {
+  const id = undos?.at(-1);
+  return id ? store.getTrain({ id }) : undefined;
 }

@@ -22,13 +22,13 @@ import { pipelineName } from '../../engine/queries/getRun';
 import { Caller } from '../../permissions/Caller';
 import { renumberWaves } from '../../planner/trains/assignWaves';
 import { listReplaced, planUndo } from '../../planner/trains/planUndo';
-import { changeTrain, OpenedTrain } from './changeTrain';
+import { changeTrain, VisibleTrain } from './changeTrain';
 import { mapMembers } from './mapMembers';
 import { listUnfinished } from './memberActions';
 import { toMemberIntent } from './memberRequests';
 import { nameVersions } from './namedVersions';
 import { mayInAll } from './openMembers';
-import { MemberRecord } from './readTrain';
+import { findLastUndo, MemberRecord } from './readTrain';
 import { findOpenPromotion } from '../../engine/commands/promotions/existingPromotion';
 import { previewMember } from './previewMember';
 
@@ -82,7 +82,7 @@ export function previewRollback(
       rows: rows.toSorted(
         (a, b) => (a.wave ?? Infinity) - (b.wave ?? Infinity) || 0,
       ),
-      existing: train.undoneBy,
+      existing: train.undos?.at(-1),
     };
   });
 }
@@ -100,8 +100,9 @@ export function rollBackTrain(
 ): Promise<{ id: string; isNew: boolean }> {
   return changeTrain(access, caller, id, async opened => {
     const { train, visible } = opened;
-    if (train.undoneBy) {
-      return { id: train.undoneBy, isNew: false };
+    const last = await findLastUndo(access, train);
+    if (last && !last.closed) {
+      return { id: last.id, isNew: false };
     }
     const unknown = [...(request.leaveOut ?? []), ...(request.mark ?? [])].find(
       it => !visible.has(it),
@@ -113,7 +114,18 @@ export function rollBackTrain(
     }
     await assertMayRollBack(caller, opened);
     const rows = await planRollback(access, caller, opened);
-    assertAnyGoesBack(opened, rows, request);
+    if (
+      !rows.some(
+        it =>
+          it.status === 'member' &&
+          !request.leaveOut?.includes(memberId(it.member)),
+      )
+    ) {
+      if (last) {
+        return { id: last.id, isNew: false };
+      }
+      throw explainNoRollback(opened, rows);
+    }
     const now = access.now();
     const by = caller.actor.ref;
     const undo: StoredTrain = {
@@ -131,7 +143,7 @@ export function rollBackTrain(
     };
     const closed = { state: 'rolledBack' as const, at: now.toISOString(), by };
     await access.store.updateTrain(
-      { ...train, closed, undoneBy: undo.id },
+      { ...train, closed, undos: [...(train.undos ?? []), undo.id] },
       now,
       { undo },
     );
@@ -141,7 +153,7 @@ export function rollBackTrain(
 
 async function assertMayRollBack(
   caller: Caller,
-  opened: OpenedTrain,
+  opened: VisibleTrain,
 ): Promise<void> {
   const { visible, members } = opened;
   const allowed = await Promise.all(
@@ -163,25 +175,17 @@ async function assertMayRollBack(
   }
 }
 
-function assertAnyGoesBack(
-  { train, visible }: OpenedTrain,
+function explainNoRollback(
+  { train, visible }: VisibleTrain,
   rows: UndoRow[],
-  { leaveOut = [] }: RollBackTrainRequest,
-): void {
-  if (
-    rows.some(
-      it => it.status === 'member' && !leaveOut.includes(memberId(it.member)),
-    )
-  ) {
-    return;
-  }
+): ConflictError {
   const reasons = rows.flatMap(({ member, status, message }) => {
     const place = visible.get(memberId(member));
     return place && status === 'refused'
       ? `${entityName(place.summary.entityRef)}: ${message}`
       : [];
   });
-  throw new ConflictError(
+  return new ConflictError(
     [
       'No member can be rolled back.',
       ...reasons,
@@ -195,7 +199,7 @@ function assertAnyGoesBack(
 function planRollback(
   access: PipelineAccess,
   caller: Caller,
-  opened: OpenedTrain,
+  opened: VisibleTrain,
 ): Promise<UndoRow[]> {
   if (opened.train.undoOf) {
     throw new ConflictError(
@@ -212,7 +216,7 @@ function planRollback(
 async function planMember(
   access: PipelineAccess,
   caller: Caller,
-  { train, members, visible, assessment }: OpenedTrain,
+  { train, members, visible, assessment }: VisibleTrain,
   member: MemberRecord,
 ): Promise<Omit<UndoRow, 'member' | 'freight'> & { freight?: string[] }> {
   const { pipelineId, attempts, doubt } = member;
@@ -300,7 +304,7 @@ async function planMember(
 
 function toUndoMembers(
   { actor: { ref, kind } }: Caller,
-  { visible }: OpenedTrain,
+  { visible }: VisibleTrain,
   all: UndoRow[],
   { leaveOut = [], mark }: RollBackTrainRequest,
 ): StoredMember[] {

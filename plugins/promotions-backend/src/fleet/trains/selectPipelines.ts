@@ -1,6 +1,9 @@
 import { parseEntityRef, stringifyEntityRef } from '@backstage/catalog-model';
 import { ConflictError, InputError } from '@backstage/errors';
-import { TrainRequest } from '@promotions/backstage-plugin-promotions-common';
+import {
+  PipelineSummary,
+  TrainRequest,
+} from '@promotions/backstage-plugin-promotions-common';
 import {
   attempt,
   entityName,
@@ -13,7 +16,7 @@ import { Caller } from '../../permissions/Caller';
 import { resolvePipeline } from '../../permissions/visibility/resolvePipeline';
 import { Fleet } from '../scope';
 import { mapMembers } from './mapMembers';
-import { openTrain } from './openMembers';
+import { loadVisibleTrain } from './openMembers';
 
 export interface TrainServices {
   access: PipelineAccess;
@@ -21,8 +24,10 @@ export interface TrainServices {
 }
 
 export interface Selection {
-  /** Sorted by name. Pipelines without a valid document are omitted. */
+  /** Sorted by name. */
   snapshots: EngineSnapshot[];
+  /** The selected pipelines that have never had a valid document. */
+  invalid: PipelineSummary[];
   /** For a continued train, the IDs of its freight by pipeline ID. */
   versions?: Map<string, string[]>;
 }
@@ -68,8 +73,11 @@ export async function selectPipelines(
   }
   const key = ({ entityRef, pipeline }: EngineSnapshot) =>
     `${entityName(entityRef)} ${pipeline.name}`;
+  const unread = ids.filter(id => !snapshots.some(it => it.pipelineId === id));
+  const invalid = await mapMembers(unread, id => access.store.getPipeline(id));
   return {
     versions,
+    invalid: invalid.filter(it => !!it),
     snapshots: snapshots
       .filter(it => !it.archivedAt)
       .sort((a, b) => key(a).localeCompare(key(b), 'en')),
@@ -102,20 +110,31 @@ async function listSelected(
     );
     return { ids: [...new Set(found.map(it => it.id))] };
   }
-  const { train, visible } = await openTrain(access, caller, continues!);
+  const { train, visible } = await loadVisibleTrain(access, caller, continues!);
+  const versions = new Map<string, string[]>();
+  for (const { pipelineId, freight } of train.selection ?? []) {
+    const own = train.members.filter(it => it.pipelineId === pipelineId);
+    const released = own.filter(it => !it.leftOut);
+    if (released.length > 0 || own.length === 0) {
+      // The first version of each origin counts, and a member can have got a fix.
+      versions.set(pipelineId, [
+        ...released.flatMap(it => it.freight),
+        ...freight,
+      ]);
+    }
+  }
+  const summaries = (
+    await mapMembers([...versions.keys()], id => access.store.getPipeline(id))
+  ).filter(it => !!it);
   if (
     train.closed?.state !== 'released' ||
     train.undoOf ||
-    visible.size < train.members.length
+    visible.size < train.members.length ||
+    (await caller.readable(summaries)).length < summaries.length
   ) {
     throw new ConflictError(
       'Only a released train can be continued, by a user who may view all of its members.',
     );
   }
-  const versions = new Map(
-    train.members
-      .filter(it => !it.leftOut)
-      .map(it => [it.pipelineId, it.freight]),
-  );
-  return { ids: [...versions.keys()], versions };
+  return { ids: summaries.map(it => it.id), versions };
 }

@@ -25,7 +25,7 @@ import {
 import { asksApprovers, findingKindOf } from './kinds';
 import { decisionLink } from './links';
 import {
-  isAskedByTrain,
+  isRequestedByTrain,
   listApprovers,
 } from '../../engine/approvals/pendingApproval';
 
@@ -139,7 +139,7 @@ function toApprovers(
   notification: { to?: string[]; action?: string },
 ): MessageDraft | undefined {
   // A train requests the approvals of all its members at once.
-  if (!approval?.requirements.length || isAskedByTrain(approval)) {
+  if (!approval?.requirements.length || isRequestedByTrain(approval)) {
     return undefined;
   }
   const { requirements, step, promotion, except } = approval;

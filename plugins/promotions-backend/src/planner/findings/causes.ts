@@ -1,4 +1,5 @@
 import {
+  withCause,
   Draft,
   findDecidingTarget,
   firstSentence,
@@ -7,6 +8,7 @@ import {
   seesWorkloads,
   StageFacts,
 } from '@promotions/backstage-plugin-promotions-common/internal';
+import { formatDuration } from '@promotions/backstage-plugin-promotions-common';
 
 /** Returns a cause that names its target, if the stage has several. */
 export function causeInTarget(
@@ -45,4 +47,13 @@ export function withWorkload(finding: Draft, facts: StageFacts): Draft {
   return isAboutPods
     ? { ...finding, cause: { ...cause, workload: incoming.workload } }
     : finding;
+}
+
+/** Describes a release that has not advanced for `limitMs`, and what it waits for. */
+export function describeStall(limitMs: number, wait: string) {
+  const duration = `No progress for over ${formatDuration(limitMs)}`;
+  return {
+    message: `${duration}. ${wait}`,
+    brief: withCause(duration, firstSentence(wait)),
+  };
 }

@@ -15,7 +15,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/internal';
 
 /** A promotion of a train's member, with what it replaced. */
-type Attempt = Promotion & Pick<PromotionPlan, 'replaces' | 'actual'>;
+type TrainAttempt = Promotion & Pick<PromotionPlan, 'replaces' | 'actual'>;
 
 export type UndoOfMember =
   | { kind: 'rollBack'; freight: string[] }
@@ -26,7 +26,7 @@ export type UndoOfMember =
   | { kind: 'refuse'; message: string };
 
 /** Returns the IDs of the freight that git or the cluster had before a promotion. */
-export function listReplaced({ replaces, actual }: Attempt): string[] {
+export function listReplaced({ replaces, actual }: TrainAttempt): string[] {
   return actual ? actual.freight : replaces;
 }
 
@@ -38,7 +38,7 @@ export function listReplaced({ replaces, actual }: Attempt): string[] {
 export function planUndo(
   snapshot: PipelineSnapshot,
   stage: Stage,
-  attempts: Attempt[],
+  attempts: TrainAttempt[],
 ): UndoOfMember {
   const landed = attempts.filter(hasLanded);
   const running = attempts.find(it => it.phase === 'Running' && !hasLanded(it));
@@ -50,7 +50,16 @@ export function planUndo(
     return { kind: 'refuse', message: describeForwardOnly(stage) };
   }
   const released = attempts.flatMap(it => it.freight);
-  const freight = findEarlierVersions(snapshot, stage, first);
+  const originOf = (id: string) => snapshotIndex(snapshot).freight(id)?.origin;
+  const changing = running ? [...landed, running] : landed;
+  // A fix can add an origin. Each goes back to what its first promotion replaced.
+  const freight = changing.flatMap((attempt, index) => {
+    const known = changing
+      .slice(0, index)
+      .flatMap(it => it.freight.map(originOf));
+    const added = attempt.freight.filter(id => !known.includes(originOf(id)));
+    return findEarlierVersions(snapshot, stage, { ...attempt, freight: added });
+  });
   if (freight.length === 0) {
     const had = first.actual?.value
       ? `${first.actual.value}, which is not a version of the pipeline`
@@ -90,7 +99,7 @@ export function planUndo(
 function findEarlierVersions(
   snapshot: PipelineSnapshot,
   stage: Stage,
-  first: Attempt,
+  first: TrainAttempt,
 ): string[] {
   const index = snapshotIndex(snapshot);
   const replaced = listReplaced(first).flatMap(id => index.freight(id) ?? []);

@@ -105,15 +105,13 @@ export class Listener {
     connection.on('notification', message => this.#dispatch(message));
     const either = AbortSignal.any([signal, broken.signal]);
     try {
-      for (const channel of [
+      const channels = [
         this.#probe,
-        ...[...this.#subscriptions].map(s => s.channel),
-      ]) {
-        await this.#withTimeout(
-          connection.query(`listen "${channel}"`),
-          either,
-        );
-      }
+        ...[...this.#subscriptions].map(it => it.channel),
+      ];
+      // `hasReplicaWithoutTrains` relies on this being one statement for all channels.
+      const statement = channels.map(it => `listen "${it}"`).join('; ');
+      await this.#withTimeout(connection.query(statement), either);
       await this.#heartbeat(either);
       established();
       this.#warned = false;

@@ -186,6 +186,19 @@ export class PgBossQueue implements WorkQueue {
     }
   }
 
+  /**
+   * Such a replica announces nothing. But it listens to one channel after the other,
+   * and PostgreSQL shows the last statement of its connection for as long as it lives.
+   */
+  async hasReplicaWithoutTrains() {
+    const found = await this.options
+      .knex('pg_catalog.pg_stat_activity')
+      .whereRaw('datname = current_database()')
+      .where({ query: `listen "${this.#broadcast.channel}"` })
+      .first('pid');
+    return found !== undefined;
+  }
+
   scanNow() {
     this.#scanner.scanNow();
   }

@@ -11,7 +11,15 @@ type Schema = z.core.JSONSchema.JSONSchema;
 const MAX_PROSE_LENGTH = 2_000;
 
 /** Free-form fields that contain only filters, names and digests. */
-const REVIEWED_FIELDS = ['assign', 'entities', 'gates', 'next', 'owns', 'plan'];
+const REVIEWED_FIELDS = [
+  'assign',
+  'entities',
+  'gates',
+  'members',
+  'next',
+  'owns',
+  'plan',
+];
 
 function isFreeForm(schema: Schema): boolean {
   const alternatives = schema.anyOf ?? schema.oneOf ?? [];

@@ -164,6 +164,7 @@ export async function createCore(
       maxAgeMs: config.people.refreshIntervalMs,
     }),
     forges: reporter,
+    hasReplicaWithoutTrains: () => queue.hasReplicaWithoutTrains(),
     written: listener.written,
   };
   const accessAudit = new AccessAudit(access, accessChecker, logger);

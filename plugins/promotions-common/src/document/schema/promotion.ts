@@ -25,7 +25,7 @@ export const promotionSchema = z
     forwardOnly: z
       .boolean()
       .describe(
-        'Whether the stage only moves forward, as a database migration does. No policy or train rolls it back, and no rollback is offered. Default: false.',
+        'Whether the stage only moves forward, as a database migration does. No policy or train rolls it back, and no rollback is offered. A user can still promote an earlier version. Default: false.',
       )
       .optional(),
     maxAutoChange: z

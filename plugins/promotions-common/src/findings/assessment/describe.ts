@@ -137,7 +137,7 @@ export function investigate(
   return { ...listChanges(facts, failures), answers };
 }
 
-/** Adds the facts that a reader would otherwise get wrong. */
+/** Appends Helm's restores, ineffective rollbacks and earlier failures to the cause. */
 export function withContext(finding: Draft, facts: StageFacts): Draft {
   const { kind, cause, detailOf } = finding;
   const failure =

@@ -174,7 +174,10 @@ export class FreightEvaluator {
         : evaluator.notEvaluated;
       met =
         met &&
-        (requirement.status === 'Met' || requirement.status === 'Overridden');
+        (requirement.status === 'Met' ||
+          requirement.status === 'Overridden' ||
+          // A train must know the results of the later classes before it starts.
+          requirement.details?.awaitsTrain === true);
       requirements.push(
         this.#staleOverrides && purpose === 'full'
           ? withStaleOverrides(

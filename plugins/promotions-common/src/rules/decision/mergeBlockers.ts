@@ -50,7 +50,7 @@ export function mergeBlockers(
       nextChangeAt: null,
     };
   }
-  // The rule may be the freeze or the approval that was meant for this stage.
+  // An invalid rule blocks the merge, because it may be this stage's freeze or approval.
   const invalid = listAccessProblems(snapshot, promotion.stage).find(
     ({ cause }) => cause === 'rule',
   );

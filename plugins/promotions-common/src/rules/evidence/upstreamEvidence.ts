@@ -46,7 +46,7 @@ export function findUpstreamGap(
   }
   const policy = own(index.snapshot.autoPromotion, stage.name);
   const isAccepted = {
-    // A sleeping stage says nothing against a version that has run elsewhere.
+    // An idle stage does not block a version that has run elsewhere.
     idle: policy?.allowIdleUpstream || hasRun(index, freight),
     unwatched: policy?.allowUnwatchedUpstream,
     oldPods: false,

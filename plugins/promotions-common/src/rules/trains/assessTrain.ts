@@ -32,6 +32,7 @@ export interface MemberFacts {
   hasLanded?: boolean;
   /** Whether the train's undo has rolled it back. */
   isUndone?: boolean;
+  /** Set only while a later member needs it to be healthy. */
   doubt?: MemberDoubt;
   /** In an undo, whether a user has let the next wave start before its promotion has ended. */
   isPassed?: boolean;
@@ -45,34 +46,48 @@ export interface TrainFacts {
   members: MemberFacts[];
 }
 
+interface MemberStatus {
+  state: TrainMemberState;
+  message?: string;
+}
+
 export interface TrainAssessment {
   state: TrainState;
   /** Whether it has changed some stages, and has not released all members. */
   isPartlyReleased: boolean;
-  members: Array<{ state: TrainMemberState; message?: string }>;
+  members: Array<MemberStatus & { hasTurn: boolean }>;
   /** The indexes of the members that it waits for, or that have stopped it. */
   waitsFor: number[];
   /** What the coordinator does now. */
   next?: { kind: 'open'; wave: number } | { kind: 'close' };
 }
 
-type Member = MemberFacts &
-  TrainAssessment['members'][number] & { index: number };
+type Member = MemberFacts & MemberStatus & { index: number };
 
 /** Derives the state of a train from its members. */
 export function assessTrain(train: TrainFacts): TrainAssessment {
   const active = train.members.filter(it => !it.leftOut);
   const upcoming = active.map(it => it.wave).filter(it => it > train.openWave);
   const nextWave = upcoming.length > 0 ? Math.min(...upcoming) : undefined;
-  // Only a later wave needs evidence, and an undo needs none.
-  const needsEvidence =
-    !train.closed && !train.isUndo && nextWave !== undefined;
-  const all = train.members.map((facts, index) => {
-    const member = { ...facts, doubt: needsEvidence ? facts.doubt : undefined };
-    return { ...member, ...assessMember(train, member), index };
-  });
+  const all = train.members.map((member, index) => ({
+    ...member,
+    ...assessMember(train, member),
+    index,
+  }));
+  // A member of an open wave can still be waiting, such as a fix for its approval. It
+  // loses its turn if an earlier member fails meanwhile.
+  const lastWave = Math.min(
+    train.openWave,
+    ...all
+      .filter(it => !train.isUndo && !it.leftOut && it.state !== 'released')
+      .map(it => it.wave),
+  );
   const common = {
-    members: all.map(({ state, message }) => ({ state, message })),
+    members: all.map(({ state, message, wave }) => ({
+      state,
+      message,
+      hasTurn: wave <= lastWave,
+    })),
     isPartlyReleased:
       all.some(it => it.hasLanded && !it.isUndone) &&
       train.closed !== 'rolledBack' &&
@@ -130,14 +145,14 @@ function listAwaited(
     it => started.length === 0 || it.wave === nextWave,
   );
   return unfinished.length > 0
-    ? unfinished
+    ? unfinished.filter(it => unfinished.every(other => it.wave <= other.wave))
     : upcoming.filter(it => it.state !== 'ready');
 }
 
 function assessMember(
   { closed, openWave }: TrainFacts,
   member: MemberFacts,
-): TrainAssessment['members'][number] {
+): MemberStatus {
   const { leftOut, refusal, promotion, isUndone, doubt } = member;
   if (isUndone) {
     return { state: 'rolledBack' };

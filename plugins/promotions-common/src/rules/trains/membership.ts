@@ -35,6 +35,7 @@ export function lacksTurn(
   const { trainId, hasTurn } = findMembership(snapshot, promotion.stage) ?? {};
   return (
     promotion.trainId !== undefined &&
+    !promotion.rollback &&
     !isRollbackPromotion(promotion) &&
     !(trainId === promotion.trainId && hasTurn)
   );

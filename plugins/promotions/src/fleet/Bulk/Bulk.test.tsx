@@ -5,7 +5,11 @@ import {
   FleetApi,
   PromotionsApi,
 } from '@promotions/backstage-plugin-promotions-common';
-import { makeDecision, makeRequirement } from '../../__testUtils__/build';
+import {
+  makeDecision,
+  makePromotion,
+  makeRequirement,
+} from '../../__testUtils__/build';
 import { renderOnEntity } from '../../__testUtils__/render';
 import { BulkBar } from './BulkBar';
 import { BulkDialog } from './BulkDialog';
@@ -79,6 +83,48 @@ describe('bulk actions', () => {
     ).toHaveLength(2);
     expect(screen.getByRole('dialog')).not.toHaveTextContent(
       /freeze\/|not ready/,
+    );
+  });
+
+  it('follows its promotions to their end, and rolls back only those that changed a stage', async () => {
+    const promotionOf = (pipelineId: string) => ({
+      ...makePromotion('prod', 'new'),
+      id: pipelineId,
+      pipelineId,
+      freight: ['old'],
+    });
+    const createPromotion = jest.fn().mockImplementation(async id => ({
+      promotion: { ...promotionOf(id), phase: 'Pending' },
+    }));
+    const getPromotion = jest.fn().mockImplementation(async id =>
+      id === 'a'
+        ? {
+            ...promotionOf(id),
+            phase: 'Succeeded',
+            outcome: { state: 'Succeeded' },
+          }
+        : {
+            ...promotionOf(id),
+            phase: 'Aborted',
+            startedAt: undefined,
+            outcome: { state: 'Aborted' },
+          },
+    );
+    select([row('a'), row('b')], { createPromotion, getPromotion });
+    await press('Promote');
+    await press('Promote 2');
+
+    expect(
+      await screen.findByText('Failed', {}, { timeout: 10_000 }),
+    ).toBeVisible();
+    await press('Roll back 1');
+    await screen.findByText(/^Roll back in/);
+    await press('Roll back 1');
+
+    await waitFor(() =>
+      expect(createPromotion.mock.calls.slice(2)).toMatchObject([
+        ['a', { rollback: true }, {}],
+      ]),
     );
   });
 

@@ -16,7 +16,8 @@ export type BulkTask = { action: BulkAction } & (
   | {
       pipeline: string[];
       environment: string;
-      /** Limits a rollback to what these promotions have changed. */ undoes?: Promotion[];
+      /** Limits a rollback to what these promotions have changed. */
+      undoes?: Promotion[];
     }
   | { search: string }
 );

@@ -60,6 +60,8 @@ const COLUMNS: Record<
   status: (entry, t) => statusOf(t, entry).label,
   external: entry => entry.external?.toString(),
   unmet: entry => entry.unmet?.map(it => withNote(it.gate, it.message)),
+  'train.id': ({ train }) => train?.id,
+  'train.title': ({ train }) => train?.title,
 };
 
 export function csvRows(t: Texts, entries: ChangeLogEntry[]): CsvRows {

@@ -22,6 +22,7 @@ describe('fleet navigation', () => {
         .map(link => link.textContent),
     ).toEqual([
       'Pipelines',
+      'Trains',
       'Find a version',
       'Calendar',
       'Needs my approval',

@@ -287,7 +287,8 @@ describe('MatrixPage', () => {
     await screen.findByText('5000 selected');
     await userEvent.type(screen.getByPlaceholderText('Search components'), 'x');
     await screen.findByText('No matching pipelines');
-    expect(screen.queryByText(/selected$/)).toBeNull();
+    // A search keeps the selection.
+    expect(screen.getByText('5000 selected')).toBeVisible();
   });
 
   it('supports the keyboard and preserves rows, focus and selection across updates and errors', async () => {

@@ -13,7 +13,7 @@ import {
   useFindingLabel,
   useFindingSentence,
 } from '../../ui/useFindingTexts';
-import { isCauseShown, findShownIncoming } from '../board/agreement';
+import { findRemainingCause, findShownIncoming } from '../board/agreement';
 import { stageChecks } from '../board/stageChecks';
 import { Message } from './Message';
 import { CardPartProps } from './props';
@@ -78,7 +78,7 @@ export function FindingMessage(
 ) {
   const { stage, finding, isCompact } = props;
   const sentenceOf = useFindingSentence(stage, props.nameOf);
-  const { text = isCauseShown(stage, finding) ? '' : sentenceOf(finding) } =
+  const { text = findRemainingCause(stage, finding) ?? sentenceOf(finding) } =
     props;
   // The card shows the request that will end the problem, with what it waits for.
   const isRequested = stage.queue.some(
@@ -115,7 +115,8 @@ export function FindingLines(
     checks.some(it => it.finding === finding);
   const causeOf = useFindingCause();
   const hasText = (finding: Finding) =>
-    !(isCompact || finding.detailOf) && !isCauseShown(stage, finding);
+    !(isCompact || finding.detailOf) &&
+    findRemainingCause(stage, finding) !== '';
   const findings = props.findings.filter(it => hasText(it) || !hasBadge(it));
   if (findings.length === 0) {
     return null;
@@ -130,9 +131,10 @@ export function FindingLines(
         const hasOnlySubject =
           !cause.message && tone !== 'neutral' && freight.length > 0;
         const text =
-          hasBadge(finding) || cause.system || hasOnlySubject
+          findRemainingCause(stage, finding) ??
+          (hasBadge(finding) || cause.system || hasOnlySubject
             ? sentence
-            : causeOf(cause);
+            : causeOf(cause));
         return (
           <li key={index} title={full}>
             <ToneIcon tone={tone} />

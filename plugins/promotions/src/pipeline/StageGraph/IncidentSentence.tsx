@@ -10,7 +10,7 @@ import { heldText } from '../../model/heldVersions';
 import { useTexts } from '../../texts/useTexts';
 import { CommitHash } from '../../ui';
 import { useFindingSentence } from '../../ui/useFindingTexts';
-import { isCauseShown } from '../board/agreement';
+import { findRemainingCause } from '../board/agreement';
 import { Message } from './Message';
 import { CardPartProps } from './props';
 import styles from './StageCard.module.css';
@@ -51,11 +51,14 @@ export function IncidentSentence(
       </p>
     );
   }
-  const isShown = isCauseShown(stage, finding);
-  if (isShown && !needsTitle(finding)) {
+  const remaining = findRemainingCause(stage, finding);
+  if (remaining === '' && !needsTitle(finding)) {
     return null;
   }
-  const message = isShown ? undefined : summarizeCause(finding, props.targets);
+  const message =
+    remaining === undefined
+      ? summarizeCause(finding, props.targets)
+      : firstSentence(remaining);
   const text =
     message && !needsTitle(finding)
       ? sentence(message)

@@ -3,6 +3,7 @@ import {
   Finding,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
+  firstSentence,
   findDecidingTarget,
   findingsOf,
 } from '@promotions/backstage-plugin-promotions-common/pages';
@@ -32,14 +33,21 @@ export function findShownIncoming(stage: BoardStage): Incoming | undefined {
     : undefined;
 }
 
-/** Whether the line below the headline already gives the cause of a finding. */
-export function isCauseShown(
+/**
+ * Returns what a finding's cause adds to the line below the headline, which may
+ * be nothing. Undefined if that line does not describe the finding.
+ */
+export function findRemainingCause(
   stage: BoardStage,
   { kind, cause }: Finding,
-): boolean {
-  return (
-    kind === 'notSynced' ||
-    (cause.workload !== undefined &&
-      cause.workload === findShownIncoming(stage)?.workload)
-  );
+): string | undefined {
+  const { workload, message = '' } = cause;
+  if (kind === 'notSynced') {
+    return '';
+  }
+  // A cause with a workload begins with a sentence about its pods.
+  return workload !== undefined &&
+    workload === findShownIncoming(stage)?.workload
+    ? message.slice(firstSentence(message).length).trim()
+    : undefined;
 }

@@ -140,7 +140,7 @@ function toRefusal(members: FreightWithStatus[], decision: Decision) {
 
 /** @throws ConflictError if a request that only goes forward would replace a newer version */
 function decideRollback(
-  { stage, members, intent: { goal } }: ResolvedSubmission,
+  { stage, members, intent: { goal, undo } }: ResolvedSubmission,
   snapshot: EngineSnapshot,
 ): Rollback | undefined {
   if (goal.kind === 'retry') {
@@ -154,5 +154,8 @@ function decideRollback(
       `${stage.name} has or is receiving the newer version ${version}. To roll back, set rollback to true.`,
     );
   }
-  return toRollback(requested, goal);
+  const rollback = toRollback(requested, goal);
+  return rollback && undo
+    ? { ...rollback, undo: { marks: undo.marks } }
+    : rollback;
 }

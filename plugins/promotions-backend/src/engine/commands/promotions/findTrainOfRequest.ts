@@ -20,7 +20,14 @@ export function findTrainOfRequest(
   rollback: Rollback | undefined,
 ): TrainName | undefined {
   const membership = findMembership(before, stage.name);
-  if (intent.undo || rollback || !membership) {
+  if (intent.memberOf && intent.memberOf !== membership?.trainId) {
+    throw new ConflictError(`${stage.name} is no longer in the train.`);
+  }
+  if (rollback?.undo && intent.goal.kind === 'retry') {
+    const { trainId = '', trainTitle = '' } = intent.goal.failed;
+    return { id: trainId, title: trainTitle };
+  }
+  if (rollback || intent.goal.kind === 'rollBack' || !membership) {
     return intent.undo;
   }
   const { trainId: id, title, freight, isUndo } = membership;

@@ -7,7 +7,7 @@ import {
 import {
   isRollbackPromotion,
   PromotionGoal,
-  rolledBackBy,
+  markedBy,
   toGoal,
 } from '@promotions/backstage-plugin-promotions-common/internal';
 
@@ -45,8 +45,10 @@ export interface PromotionIntent extends Omit<PinnedRequest, Flag> {
    */
   ifWaiting: 'refuse' | 'queue' | 'confirm';
   ifBlocked: IfBlocked;
-  /** The train that requests this rollback, to undo another. */
-  undo?: TrainName;
+  /** The train that requests this rollback, to undo another, and whether it marks what it replaces. */
+  undo?: TrainName & { marks: boolean };
+  /** The ID of the train that retries its member. The request fails if the stage has left it. */
+  memberOf?: string;
 }
 
 /** Converts a request of the API. No code after this reads its flags. */
@@ -99,7 +101,7 @@ export function toConfirmationIntent(pending: Promotion): PromotionIntent {
     freight,
     with: others.length > 0 ? others : undefined,
     rollback: isRollbackPromotion(pending) || undefined,
-    mark: rolledBackBy(pending).length > 0,
+    mark: markedBy(pending).length > 0,
     // A removal after the request would have stopped it, so its requester has accepted any other.
     force: true,
     request: true,

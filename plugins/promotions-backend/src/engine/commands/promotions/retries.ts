@@ -29,7 +29,10 @@ export function assertRetryable(
  */
 export function rollbackOfRetry(failed: Promotion): Rollback | undefined {
   const from = rolledBackBy(failed);
-  return from.length > 0 || failed.rollback ? { from } : undefined;
+  const { undo } = failed.rollback ?? {};
+  return from.length > 0 || failed.rollback
+    ? { from, ...(undo && { undo }) }
+    : undefined;
 }
 
 /**

@@ -41,9 +41,11 @@ export class MemberRefusedError extends Error {
   }
 }
 
+type Train = TrainFence & { undoOf?: string };
+
 interface MemberChange {
   pipelineId: string;
-  train: TrainFence;
+  train: Train;
   actor: Actor;
 }
 
@@ -243,18 +245,24 @@ function withdrawMember(
     stage,
     actor,
     now,
-  }: { train: TrainFence; stage: string; actor: Pick<Actor, 'ref'>; now: Date },
+  }: { train: Train; stage: string; actor: Pick<Actor, 'ref'>; now: Date },
 ): EngineSnapshot {
   const { name = stage } = findPresentStage(snapshot, stage) ?? {};
-  return snapshot.promotions
-    .filter(
-      it =>
-        it.trainId === train.id && it.stage === name && it.phase === 'Pending',
-    )
-    .reduce(
-      (next, promotion) => withAbort(next, promotion, actor, now),
-      snapshot,
-    );
+  return (
+    snapshot.promotions
+      .filter(
+        it =>
+          it.trainId === train.id &&
+          it.stage === name &&
+          it.phase === 'Pending',
+      )
+      // An undo can follow the rollback of a user or a policy, which is not its own to withdraw.
+      .filter(it => !train.undoOf || it.rollback?.undo)
+      .reduce(
+        (next, promotion) => withAbort(next, promotion, actor, now),
+        snapshot,
+      )
+  );
 }
 
 function findPresentStage({ pipeline }: EngineSnapshot, name: string) {

@@ -11,7 +11,7 @@ import {
   StageFacts,
   classifyCanary,
 } from '@promotions/backstage-plugin-promotions-common/internal';
-import { formatDuration } from '@promotions/backstage-plugin-promotions-common';
+import { describeStall } from '../causes';
 
 const MAX_DESCRIBED = 3;
 
@@ -86,9 +86,6 @@ function withDeadline(
   const limit = DEADLINES_PER_ANALYSIS * progressDeadline;
   const dueAt = toMillis(findStart(analyzing)) + limit;
   const { freight, promotionId, runId, cause } = finding;
-  const message = `No progress for over ${formatDuration(limit)}. ${
-    cause.message
-  }`;
   return dueAt > now
     ? { ...finding, dueAt }
     : draft('stalled', {
@@ -96,6 +93,6 @@ function withDeadline(
         promotionId,
         runId,
         since: toInstant(dueAt),
-        cause: { ...cause, message },
+        cause: { ...cause, ...describeStall(limit, cause.message ?? '') },
       });
 }

@@ -10,11 +10,8 @@ import {
   stallOf,
   isArtifactWait,
   isOpen,
-  withCause,
-  firstSentence,
 } from '@promotions/backstage-plugin-promotions-common/internal';
 import {
-  formatDuration,
   Requirement,
   Stage,
   StageRun,
@@ -27,6 +24,7 @@ import {
   milestoneOf,
   TrackedRelease,
 } from './stalled';
+import { describeStall } from '../../findings/causes';
 
 /** Requirements that wait for another system, and so notify nobody themselves. */
 const EXTERNAL_KINDS = ['check', 'condition', 'expression'];
@@ -232,15 +230,13 @@ function assessStall(
   }
   // Fixed intervals, so that a pass without changes writes nothing.
   const every = wait ? Math.min(deadline, STALLED_STEP_POLL_MS) : deadline;
-  const duration = `No progress for over ${formatDuration(deadline)}`;
   const next = nowMs + every - ((nowMs - dueAt) % every);
   return {
     ...(!isDeploying(release) && !release.obstacle && { recheckAtMs: next }),
     problem: wait && {
       kind: 'stalled',
       since: toInstant(dueAt),
-      message: `${duration}. ${wait.message}`,
-      brief: withCause(duration, firstSentence(wait.message)),
+      ...describeStall(deadline, wait.message),
       advice: fillIn(ACTIONS[wait.check], {
         stage: release.stage.name,
         who: 'an administrator',

@@ -1,4 +1,5 @@
 import {
+  markedBy,
   MAX_RELEASE_AGE_MS,
   APPLIED,
   findLatestRelease,
@@ -187,9 +188,10 @@ function isStillFailing(
 
 /** Returns the promotion's freight that has its mark, or no mark in its stage. */
 function findMarks(snapshot: PipelineSnapshot, promotion: Promotion) {
-  const from = rollbackAtStart(snapshot, promotion)?.from;
+  const rollback = rollbackAtStart(snapshot, promotion);
+  const marked = markedBy({ ...promotion, rollback });
   return snapshot.freight
-    .filter(({ id }) => (from ?? rolledBackBy(promotion)).includes(id))
+    .filter(({ id }) => marked.includes(id))
     .map(({ id, status }) => ({
       id,
       mark: own(status.rolledBackFrom ?? {}, promotion.stage),

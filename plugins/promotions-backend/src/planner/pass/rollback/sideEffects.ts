@@ -4,7 +4,7 @@ import {
   PipelineSnapshot,
   stoppingObjection,
   markOf,
-  rolledBackBy,
+  markedBy,
   withMark,
 } from '@promotions/backstage-plugin-promotions-common/internal';
 import { Promotion } from '@promotions/backstage-plugin-promotions-common';
@@ -20,7 +20,7 @@ export function listSideEffects(
   { before, after }: Record<'before' | 'after', PipelineSnapshot>,
   promotion: Promotion,
 ) {
-  const marks = rolledBackBy(promotion);
+  const marks = markedBy(promotion);
   const started = withMark(before, marks, promotion.stage, markOf(promotion));
   const stops = before.promotions
     .filter(it => it.stage !== promotion.stage && !hasPromotionEnded(it))

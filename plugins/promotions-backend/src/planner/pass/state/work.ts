@@ -90,14 +90,14 @@ export function withPromotionUpdates<S extends PipelineSnapshot>(
   if (updates.length === 0) {
     return snapshot;
   }
-  const isPaused = (id: string) =>
+  const isOlderThanPause = (id: string) =>
     snapshot.promotions.some(
       it => it.id === id && predatesPause(it.createdAt, snapshot.pausedSince),
     );
   const promotions = updateEach(
     snapshot.promotions,
     updates.map(({ locks: _locks, ...update }) =>
-      update.phase === 'Aborted' && isPaused(update.id)
+      update.phase === 'Aborted' && isOlderThanPause(update.id)
         ? { ...update, abortedByPause: true }
         : update,
     ),

@@ -14,7 +14,7 @@ import { createTrain } from '../../../fleet/trains/createTrain';
 import { describeTrain } from '../../../fleet/trains/describeTrain';
 import {
   listVisibleMembers,
-  openTrain,
+  loadVisibleTrain,
 } from '../../../fleet/trains/openMembers';
 import { planTrain } from '../../../fleet/trains/planTrain';
 import {
@@ -29,6 +29,7 @@ import { checkInvitations } from '../checkInvitations';
 import { Created, Handlers } from '../handlers';
 import { HandlerSources } from '../HandlerSources';
 import { digestsIn } from '../../../engine/approvals/reviewedPlans';
+import { mapMembers } from '../../../fleet/trains/mapMembers';
 
 /** Each train of a page is read with all of its members. */
 const TRAINS_PER_PAGE = 10;
@@ -50,7 +51,7 @@ export function trainHandlers(
   } = sources;
   const services = { access, fleet };
   const read = async (caller: Caller, id: string) =>
-    describeTrain(access, caller, await openTrain(access, caller, id));
+    describeTrain(access, caller, await loadVisibleTrain(access, caller, id));
   /** The queue would run the coordinator too, but the response must show the effect. */
   const settle = async (caller: Caller, id: string) => {
     await fleet.trains.run(id);
@@ -113,14 +114,12 @@ export function trainHandlers(
     getTrain: ({ caller, params }) => read(caller, params.trainId),
 
     async approveTrain({ caller, params: { trainId }, body }) {
-      for (const { pipelineId, request } of await listApprovals(
-        sources,
-        caller,
-        trainId,
-        body,
-      )) {
-        await approve(caller, pipelineId, request);
-      }
+      const approvals = await listApprovals(sources, caller, trainId, body);
+      await mapMembers(approvals, async ({ pipelineId, requests }) => {
+        for (const request of requests) {
+          await approve(caller, pipelineId, request);
+        }
+      });
       return settle(caller, trainId);
     },
 
@@ -157,9 +156,7 @@ function listApprovals(
     caller,
     trainId,
     async ({ members, visible }) => {
-      const approvals: Array<{ pipelineId: string; request: ApproveRequest }> =
-        [];
-      for (const { id, promotionId, plan } of reviewed) {
+      return mapMembers(reviewed, async ({ id, promotionId, plan }) => {
         const place = visible.get(id);
         const member = members.find(it => memberId(it) === id);
         if (!place || !member) {
@@ -203,23 +200,18 @@ function listApprovals(
             `The plan of ${name} has changed since you reviewed it. Review the train again.`,
           );
         }
-        for (const { freight, gates } of items) {
-          approvals.push(
-            ...gates.map(gate => ({
-              pipelineId,
-              request: {
-                stage,
-                freight: freight.id,
-                gate,
-                decision,
-                comment,
-                plan,
-              },
-            })),
-          );
-        }
-      }
-      return approvals;
+        const requests: ApproveRequest[] = items.flatMap(({ freight, gates }) =>
+          gates.map(gate => ({
+            stage,
+            freight: freight.id,
+            gate,
+            decision,
+            comment,
+            plan,
+          })),
+        );
+        return { pipelineId, requests };
+      });
     },
   );
 }

@@ -525,14 +525,18 @@ describeSqlite(
           .map(({ id }) => id)
           .sort(),
       ).toEqual([
+        'approveTrain',
         'checkDocumentReadiness',
         'confirmPipeline',
+        'continueTrain',
         'getGeneratedDocument',
         'getStageReadiness',
         ...SKIPPED,
         'revokeOverride',
+        'rollBackTrain',
         'runCanaryAction',
         'validateDocument',
+        'withdrawTrain',
       ]);
     });
 

@@ -125,6 +125,36 @@ describeAnyDatabase('a train that goes out', databases => {
     expect(await shop.running()).toEqual(['web']);
   });
 
+  it('starts no fix after an earlier member was rolled back', async () => {
+    const shop = await setUp({ gates: { api: review } });
+    const { id } = await shop.create();
+    await shop.approve(id, BEN);
+    await shop.deploy('db', '2.0.0');
+    await shop.deploy('api', '2.0.0', 'Failed');
+    await shop.ship('api', '2.0.1');
+    await shop
+      .proceed(id, 'api', 'replace', { freight: ['2.0.1'] })
+      .expect(200);
+    await shop.promote('db', 'prod', '1.0.0', { rollback: true }).expect(201);
+    await shop.deploy('db', '1.0.0');
+
+    await shop.approve(id, BEN);
+
+    expect(await shop.running()).toEqual([]);
+    expect((await shop.read(id)).waitsFor).toEqual([shop.memberId('db')]);
+  });
+
+  it('does not take the old version as a fix', async () => {
+    const shop = await setUp();
+    const { id } = await shop.create();
+
+    const { body } = await shop
+      .proceed(id, 'web', 'replace', { freight: ['1.0.0'] })
+      .expect(409);
+
+    expect(body.error.message).toContain('Leave the member out instead.');
+  });
+
   it('goes on without a failed member that is left out', async () => {
     const shop = await setUp();
     const { id } = await shop.create();

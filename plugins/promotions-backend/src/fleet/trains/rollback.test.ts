@@ -72,6 +72,96 @@ describeAnyDatabase('rolling a train back', databases => {
     ]);
   });
 
+  it('takes back a version whose promotion is still running, without marking it', async () => {
+    const { shop, id } = await setUp();
+    await shop.deploy('db', '2.0.0');
+    await shop.deploy('api', '2.0.0');
+    const { promotionId } = (await shop.read(id)).members[2];
+    await shop.api
+      .knex('promotions')
+      .where({ id: promotionId })
+      .update({
+        landing: JSON.stringify({
+          state: 'landed',
+          at: shop.api.state.now,
+          failing: [],
+        }),
+      });
+
+    const undo = await shop.rollBack(id, { mark: [] });
+    await shop.api.finish(shop.ids.web, 'prod');
+    for (const name of COMPONENTS.toReversed()) {
+      expect(await shop.running()).toEqual([name]);
+      await shop.deploy(name, '1.0.0');
+    }
+
+    expect((await shop.read(undo.id)).message).toBe('Rolled back in prod.');
+    expect((await shop.preview()).rows.map(it => it.message)).toEqual([
+      undefined,
+      undefined,
+      undefined,
+    ]);
+  });
+
+  it('does not wait for a later train in the same stages', async () => {
+    const { shop, id, release } = await setUp();
+    await release();
+    await shop.ship('api', '3.0.0');
+    await shop.ship('web', '3.0.0');
+    await shop.create();
+
+    await shop.rollBack(id, { mark: [] });
+
+    expect(await shop.running()).toContain('web');
+  });
+
+  it('completes a partial rollback with a second one', async () => {
+    const { shop, id, release } = await setUp();
+    await release();
+    const first = await shop.rollBack(id, { leaveOut: [shop.memberId('db')] });
+    await shop.deploy('web', '1.0.0');
+    await shop.deploy('api', '1.0.0');
+    expect((await shop.read(id)).actions).toEqual(['rollBack']);
+
+    const second = await shop.rollBack(id);
+    await shop.deploy('db', '1.0.0');
+
+    expect([second.id === first.id, ...summarize(second)]).toEqual([
+      false,
+      '1 db 1.0.0 running',
+    ]);
+    expect(await shop.read(id)).toMatchObject({
+      actions: [],
+      members: COMPONENTS.map(() => ({ state: 'rolledBack' })),
+    });
+  });
+
+  it("keeps a user's own rollback when the undo that follows it is withdrawn", async () => {
+    const { shop, id, release } = await setUp();
+    await release();
+    const windows = [{ from: shop.api.state.now.toISOString() }];
+    await shop
+      .post('/freezes', {
+        name: 'now',
+        reason: 'Busy.',
+        stages: ['prod'],
+        windows,
+      })
+      .expect(201);
+    await shop
+      .promote('web', 'prod', '1.0.0', {
+        rollback: true,
+        request: true,
+        requestOverride: true,
+      })
+      .expect(201);
+
+    const undo = await shop.rollBack(id);
+    await shop.post(`/trains/${undo.id}/withdraw`).expect(200);
+
+    expect((await shop.prod('web')).queue).toHaveLength(1);
+  });
+
   it('names and leaves a member that has had a hotfix since', async () => {
     const { shop, id, release } = await setUp();
     await release();
