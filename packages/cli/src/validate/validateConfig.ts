@@ -124,6 +124,7 @@ function runReaders(config: Config, apiEnvironments: string[]) {
         environments,
         new Date(),
       )) {
+        // eslint-disable-next-line no-restricted-syntax -- Finds the same string in the list that it came from.
         const advice = settings.misspelledKeys.includes(message)
           ? ''
           : API_ADVICE;

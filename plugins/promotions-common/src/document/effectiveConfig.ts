@@ -39,6 +39,7 @@ export function effectiveConfig(
     case `git-open-pr open-pr${suffix}`:
       return withDefaultTitle(step, 'title', find);
     case `notify notify${suffix}`:
+      // eslint-disable-next-line no-restricted-syntax -- This is an input of a stored step.
       return isRollback && step.with.message === STORED_NOTIFICATION
         ? { ...step.with, message: ROLLBACK_NOTIFICATION }
         : step.with;

@@ -305,6 +305,7 @@ export function findMissingField(error: unknown): string | undefined {
 }
 
 function explain(error: Error & { exprId?: bigint }, names: Names): string {
+  // eslint-disable-next-line no-restricted-syntax -- The CEL library has no error codes.
   if (error.message === 'unresolved attribute') {
     for (const [name, id] of names.variables) {
       if (id === error.exprId) {

@@ -42,6 +42,7 @@ export async function awaitRules(
   const message = await host.whyUndeclared?.(!session.task && !followsWrite);
   // A step that has requested a rerun is also pending with a message, but has no `wakeAt`.
   const wasWaiting = step.state === 'Pending' && step.message && step.wakeAt;
+  // eslint-disable-next-line no-restricted-syntax -- A stored step has only this constant to say that it waited.
   if (message || wasWaiting || step.message === PIPELINE_ARCHIVED) {
     const wakeAt =
       message && new Date(host.now().getTime() + POLL_MS).toISOString();

@@ -269,7 +269,7 @@ describeEachDatabase('a train under failures and crashes', databases => {
       ),
       {
         seed: 20270110,
-        numRuns: propertyRuns(Number(process.env.RUNS ?? 18)),
+        numRuns: propertyRuns(18),
         endOnFailure: true,
       },
     );

@@ -228,7 +228,9 @@ async function nameMembers(
   );
 }
 
-const isUser = (ref: string) => ref.startsWith('user:');
+function isUser(ref: string): boolean {
+  return ref.startsWith('user:');
+}
 
 function toNotification(
   { id }: StoredTrain,

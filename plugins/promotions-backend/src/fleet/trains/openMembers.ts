@@ -38,7 +38,7 @@ export async function listVisibleMembers(
   const readable = await caller.readable(opened.map(it => it.summary));
   const visible: VisibleMembers = new Map();
   for (const { summary, pipeline } of opened.filter(it =>
-    readable.includes(it.summary),
+    readable.some(({ id }) => id === it.summary.id),
   )) {
     const stages = await caller.stagesOf(summary, pipeline);
     const view = await caller.stageView(summary, stages);

@@ -83,6 +83,7 @@ describeSqlite('permissions in a train', databases => {
 
     await shop.proceed(id, 'db', 'leaveOut', {}, BEN).expect(403);
     await shop.proceed(id, 'db', 'retry', {}, BEN).expect(200);
+    expect(await shop.running()).toEqual(['db']);
   });
 
   it('approves only the members that the user may approve, and only the plan that was shown', async () => {

@@ -184,8 +184,10 @@ export class PipelineTemplate {
         !(
           hasCopiedPlaceholder &&
           /\.promotion\.(argocd|flux|kubernetes)\./.test(path) &&
+          // eslint-disable-next-line no-restricted-syntax -- A document error has no code.
           message.startsWith("Unknown variable 'parameters'")
         ) &&
+        // eslint-disable-next-line no-restricted-syntax -- The error quotes a value that is still a placeholder.
         !message.includes('${{') &&
         !(hasVariableTargets && /\.(target|requiredTargets)$/.test(path)) &&
         !placeholderPaths.some(

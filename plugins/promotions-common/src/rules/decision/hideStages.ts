@@ -37,11 +37,11 @@ const HIDDEN_NOTE =
  * remain, but do not name it. Returns the same object if nothing is redacted.
  */
 export function hideStages(decision: Decision, isHidden: IsHidden): Decision {
-  const own = hideInMember(decision, isHidden);
+  const first = hideInMember(decision, isHidden);
   const others = decision.with?.map(other => hideInMember(other, isHidden));
   return others?.some((other, n) => other !== decision.with?.[n])
-    ? { ...own, with: others }
-    : own;
+    ? { ...first, with: others }
+    : first;
 }
 
 function hideInMember(decision: Decision, isHidden: IsHidden): Decision {

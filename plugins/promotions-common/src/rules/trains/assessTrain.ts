@@ -116,7 +116,9 @@ export function assessTrain(train: TrainFacts): TrainAssessment {
   };
 }
 
-const indexesOf = (members: Member[]) => members.map(({ index }) => index);
+function indexesOf(members: Member[]): number[] {
+  return members.map(({ index }) => index);
+}
 
 function isStopping({ state, doubt }: Member): boolean {
   return state === 'unconfirmed'

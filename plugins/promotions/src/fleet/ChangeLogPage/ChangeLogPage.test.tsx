@@ -188,8 +188,8 @@ describe('ChangeLogPage', () => {
     const [header, ...rows] = (await files[0].text()).trim().split('\r\n');
     expect(header).toMatch(/^at,kind,environments,/);
     expect(header).toMatch(/,id,rollback,release\.state,/);
-    expect(header).toMatch(/,status,external,unmet$/);
-    expect(rows[0]).toMatch(/,P1,,RolledBack,.*,Rolled back,,$/);
+    expect(header).toMatch(/,status,external,unmet,train.id,train.title$/);
+    expect(rows[0]).toMatch(/,P1,,RolledBack,.*,Rolled back,,,,$/);
     expect(rows).toEqual([
       expect.stringContaining(
         `"'=HYPERLINK(""https://example.com"")",user:default/ben (payments/release),user:default/sam (freeze/winter): Outage,Succeeded`,

@@ -19,7 +19,7 @@ const entry: ChangeLogEntry = {
 };
 
 function LastCsvColumns() {
-  return <p>{csvRows(useTexts(), [entry])[1].slice(-2).join()}</p>;
+  return <p>{csvRows(useTexts(), [entry])[1].slice(-4, -2).join()}</p>;
 }
 
 it('shows the release of another tool, with its missing approval', async () => {

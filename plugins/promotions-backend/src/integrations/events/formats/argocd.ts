@@ -1,3 +1,4 @@
+/* eslint-disable no-restricted-syntax -- Argo CD reports some facts only in the text of a message. */
 import { ServiceUnavailableError } from '@backstage/errors';
 import {
   argoCdDeployment,

@@ -1,3 +1,4 @@
+/* eslint-disable no-restricted-syntax -- Flux reports some facts only in the text of a message. */
 import { DeploymentEvent } from '@promotions/backstage-plugin-promotions-common';
 import {
   describeFluxCause,
