@@ -74,8 +74,8 @@ function findArtifact(stages: Stage[], artifact: Artifact, request: Request) {
 }
 
 /**
- * In a question about the image, replaces the proposals that would also accept
- * another doubt with `--image` alone, which asks about that doubt next.
+ * In a question about the image, reduces each proposal to `--image`. A proposal that
+ * also settled another uncertainty would skip the question about it.
  */
 export function deferDoubts(proposals: Proposal[], request: Request): Answer[] {
   return proposals.map(proposal => {

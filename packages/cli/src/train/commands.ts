@@ -62,7 +62,7 @@ export const create = command(async (session, options) => {
   ) {
     throw new CliError(
       'refused',
-      `${text}Nothing was requested. Choose a version with --set, or leave a member out with --without.`,
+      `${text}Nothing was requested. ${plan.rows.some(it => it.status === 'needsChoice') ? 'Choose a version with --set' : 'Resolve what blocks it'}, or leave a member out with --without.`,
     );
   }
   if (!plan.rows.some(it => it.status === 'member')) {
@@ -107,7 +107,7 @@ export const approve = command(
     if (!digest) {
       throw new CliError(
         'refused',
-        `No member waits for your approval. ${train.message}`,
+        `You can approve no member. An approver must be named by the requirement, and usually cannot be the requester. ${train.message}`,
       );
     }
     if (plan && plan !== digest) {
@@ -148,12 +148,10 @@ export const proceed = command(
       .filter(it => it.actions.includes('retry'))
       .map(it => ({ id: it.id, action: 'retry' as const, plan: it.plan }));
     const members = chosen.length > 0 ? chosen : retried;
-    if (
-      members.length === 0 &&
-      train.state !== 'waiting' &&
-      train.state !== 'running' &&
-      train.state !== 'released'
-    ) {
+    const hasProblem =
+      train.members.some(it => it.state === 'failed') ||
+      ['stopped', 'withdrawn', 'rolledBack'].includes(train.state);
+    if (members.length === 0 && hasProblem) {
       throw new CliError(
         'refused',
         `There is no member that you can retry. ${train.message}`,

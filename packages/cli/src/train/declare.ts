@@ -1,6 +1,8 @@
 import { Command } from 'commander';
 import { collect, Lazy } from '../commands/declare';
 
+type Name = keyof typeof import('./commands');
+
 const SET = [
   '--set <component=version>',
   'release this version',
@@ -18,16 +20,15 @@ export function declareTrainCommands(program: Command, lazy: Lazy): Command[] {
   const train = program
     .command('train')
     .description('Release several components together, in order.');
-  const declare = (
-    name: keyof typeof import('./commands'),
-    description: string,
-  ) =>
+  const load = (name: Name) =>
+    lazy(async () => ({ run: (await import('./commands'))[name] }));
+  const declare = (name: Name, description: string) =>
     train
       .command(name === 'proceed' ? 'continue' : name)
       .description(description)
       .option('--wait', 'wait until the train has ended or stopped')
       .option('--timeout <duration>', 'maximum time to wait', '1h')
-      .action(lazy(async () => ({ run: (await import('./commands'))[name] })));
+      .action(load(name));
   return [
     declare(
       'create',
@@ -84,9 +85,10 @@ export function declareTrainCommands(program: Command, lazy: Lazy): Command[] {
       .option('--no-mark', 'mark no version')
       .option(...REASON)
       .option('--dry-run', 'only print the plan'),
-    declare(
-      'withdraw',
-      'Close a train. Members that have started finish.',
-    ).argument('<train>', 'id'),
+    train
+      .command('withdraw')
+      .description('Close a train. Members that have started finish.')
+      .argument('<train>', 'id')
+      .action(load('withdraw')),
   ];
 }

@@ -19,7 +19,7 @@ export async function followTrain(
   const { client, io, progress, deadline, result } = session;
   const describe = (train: Train) =>
     json ? train.message : formatTrain(train);
-  if (wait) {
+  if (wait && isTrainOpen(first)) {
     progress.note(`Train ${first.id}: ${first.title}`);
   }
   for (let train = first; ; train = await client.getTrain(train.id)) {
@@ -27,7 +27,7 @@ export async function followTrain(
     if (!wait) {
       return describe(train);
     }
-    if (hasEnded(train)) {
+    if (train.state === 'stopped' || !isTrainOpen(train)) {
       // An undo goes on after a member that it could not roll back.
       const hasFailed =
         train.undoOf && train.members.some(it => it.state === 'failed');
@@ -45,13 +45,4 @@ export async function followTrain(
     progress.waiting(train.message);
     await io.sleep(Math.min(POLL_INTERVAL_MS, deadline - io.now()));
   }
-}
-
-/** An undo closes when its last steps have run, which can be before their deployment. */
-function hasEnded(train: Train): boolean {
-  return (
-    train.state === 'stopped' ||
-    (!isTrainOpen(train) &&
-      !(train.undoOf && train.members.some(it => it.state === 'running')))
-  );
 }

@@ -66,7 +66,7 @@ export const trainTexts = {
       replace:
         'The train releases this version instead. It needs its own approvals.',
       leaveOut:
-        'Later waves start without it. Its stage keeps what it has now.',
+        'Later waves start without it, even if they depend on it. What it has already changed stays, also in git, until you roll its stage back.',
       goOn: 'Later waves start without waiting for it.',
       noChoice: 'No other version is available to this stage yet.',
     },

@@ -159,7 +159,7 @@ async function writeChanges(
   await saveWaits(tx, id, changes.waits ?? [], now);
   await settleEvents(tx, appended?.events ?? [], now);
   await appendTransitions(tx, id, appended?.transitions ?? [], now);
-  // `Appended` is a released type, so its writers check the kinds instead.
+  // The cast is needed because `Appended` allows any kind. Its writers use only known ones.
   const timeline = (appended?.timeline ?? []) as NewTimelineEntry[];
   const entries = await appendTimeline(tx, id, timeline, now);
   await recordOutsideChanges(tx, id, entries);

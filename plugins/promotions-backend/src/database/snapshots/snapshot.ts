@@ -70,7 +70,7 @@ export interface SnapshotOptions extends FreightNeed {
    * Rules then throw `MissingFreightError` if they need more.
    */
   partial?: boolean;
-  /** Number of freight of each origin that counts as complete. */
+  /** Maximum number of freight per origin in a full snapshot. */
   freightLimit: number;
   /** Gates from the configuration, whose locks and dependencies are read too. */
   administrationGates?: Gate[];

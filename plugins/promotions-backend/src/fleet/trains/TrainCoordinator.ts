@@ -222,7 +222,7 @@ export class TrainCoordinator implements WorkHandler {
         refusal: undo?.message ?? `The stage ${member.stage} no longer exists.`,
       };
     }
-    if (undo.kind === 'unchanged') {
+    if (undo.kind === 'unchanged' || undo.kind === 'leave') {
       return { leftOut: { by: ENGINE_ACTOR, message: undo.message } };
     }
     if (undo.kind === 'rollBack') {

@@ -8,6 +8,7 @@ import {
   promotionCreatePermission,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
+  hasLanded,
   snapshotIndex,
   classifyAttempt,
   entityName,
@@ -226,7 +227,7 @@ async function editMember(
       return {
         leftOut: {
           by: actor.ref,
-          message: `Left out by ${personName(actor.ref)}.`,
+          message: `Left out by ${personName(actor.ref)}.${member.attempts.some(hasLanded) && !train.undoOf ? ` What it has changed in ${member.stage} stays, also in git, until you roll it back.` : ''}`,
         },
       };
     case 'goOn':

@@ -57,6 +57,8 @@ interface LiveDetails extends Pick<
   replaces?: string[];
   choices?: string[];
   mayApprove?: boolean;
+  /** Whether its deployment has failed, and another promotion would not start a new one. */
+  isStuckInGit?: boolean;
 }
 
 /** Returns a train as the caller may see it. */
@@ -131,16 +133,22 @@ async function describeMembers(
     const place = visible.get(memberId(member))!;
     const assessed = assessment.members[record.members.indexOf(member)];
     const isLive =
-      !train.closed && !member.leftOut && assessed.state !== 'released';
+      !member.leftOut &&
+      (train.closed
+        ? assessed.state === 'failed' && !member.undo
+        : assessed.state !== 'released');
     const live = isLive
       ? await readLiveDetails(access, caller, member, place)
       : {};
     const mayPromote = await place.may(promotionCreatePermission);
     const actions = listPossibleActions(record, member).filter(
-      it => mayPromote && (mayGoOn || !releasesOthers(it)),
+      it =>
+        mayPromote &&
+        (mayGoOn || !releasesOthers(it)) &&
+        !(it === 'retry' && live.isStuckInGit),
     );
     const first = member.attempts.find(hasLanded) ?? member.promotion;
-    const planned = first ? listReplaced(first) : [];
+    const planned = first ? (first.rollback?.from ?? listReplaced(first)) : [];
     const replaces = first?.startedAt ? planned : (live.replaces ?? planned);
     const freight = member.promotion?.freight ?? member.freight;
     return {
@@ -246,13 +254,19 @@ function toLiveDetails(
     promotion &&
     !member.doubt &&
     draftFindings(facts, now).find(it => it.promotionId === promotion.id);
-  return finding
-    ? {
-        ...details,
-        message: completeFinding(finding, facts).summary,
-        pullRequest: finding.cause.url,
-      }
-    : details;
+  if (!finding) {
+    return details;
+  }
+  const { summary } = completeFinding(finding, facts);
+  const isStuckInGit = finding.kind === 'deployFailed' && facts.endsInGit;
+  return {
+    ...details,
+    isStuckInGit,
+    message: isStuckInGit
+      ? `${summary} Git already has the version, so if the cause was elsewhere, retry in your deployment tool.`
+      : summary,
+    pullRequest: finding.cause.url,
+  };
 }
 
 async function listTrainActions(
@@ -265,7 +279,7 @@ async function listTrainActions(
   const isLeftByUndo = (member: MemberRecord) =>
     !undo ||
     (undo.closed &&
-      !member.isUndone &&
+      (!member.undo || member.undo === 'Failed' || member.undo === 'Aborted') &&
       undo.members.some(
         it => isOfMember(member)(it) && it.leftOut?.by !== ENGINE_ACTOR,
       ));
@@ -302,15 +316,19 @@ function describeState(
   const { closed, undoOf, environment } = train;
   const failed = members.filter(it => it.state === 'failed');
   const by = closed?.by ? ` by ${personName(closed.by)}` : '';
-  const cause = awaited.length === 1 ? awaited[0]?.message : undefined;
+  const [first] = awaited;
+  const cause = awaited.every(it => it?.message === first?.message)
+    ? first?.message
+    : undefined;
   switch (assessment.state) {
-    case 'released':
-      if (undoOf) {
-        return failed.length > 0
-          ? `Ended without rolling back ${nameMembers(failed)}.`
-          : `Rolled back in ${environment}.`;
+    case 'released': {
+      const left = members.filter(it => it.state === 'leftOut');
+      const except = left.length > 0 ? `, except ${nameMembers(left)}` : '';
+      if (failed.length > 0 && undoOf) {
+        return `Ended without rolling back ${nameMembers([...failed, ...left])}.`;
       }
-      return `Released to ${environment}.`;
+      return `${undoOf ? 'Rolled back in' : 'Released to'} ${environment}${except}.`;
+    }
     case 'withdrawn':
       return withCause(
         `Withdrawn${by}`,

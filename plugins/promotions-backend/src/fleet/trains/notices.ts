@@ -172,7 +172,7 @@ async function describeStop(
     title: `The train “${train.title}” has stopped.`,
     description: [
       names && withCause(`It stopped at ${names}`, message),
-      'Later waves wait. Continue the train, or roll it back.',
+      "Later waves wait. The train's page has the ways to go on.",
     ]
       .filter(Boolean)
       .join(' '),
@@ -187,9 +187,15 @@ async function describeEnd(
   const { train, assessment } = record;
   const hasFailed = assessment.members.some(it => it.state === 'failed');
   const { title, environment, undoOf } = train;
+  const original = undoOf
+    ? await access.store.getTrain({ id: undoOf })
+    : undefined;
   return {
     kind: 'promotion-ended',
-    to: await listRecipients(access, train),
+    to: [
+      ...(await listRecipients(access, train)),
+      ...(original ? await listRecipients(access, original) : []),
+    ],
     title: undoOf
       ? `“${title}” has ended.`
       : `The train “${title}” was released to ${environment}.`,

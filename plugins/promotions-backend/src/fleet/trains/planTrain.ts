@@ -14,6 +14,9 @@ import {
   TrainRequest,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
+  isVerifiedIn,
+  rolledBackBy,
+  snapshotIndex,
   entityName,
   findMembership,
   fleetEnvironment,
@@ -313,10 +316,23 @@ function findWarning(
   const hasFailed = stageFailures(snapshot, stage!).some(failure =>
     freight.some(it => it.id === failure.freight),
   );
+  const index = snapshotIndex(snapshot);
+  // The rollback of a train marks only the versions that have failed. The others must not return unasked either.
+  const wasTakenBack = freight.some(
+    ({ id, origin, status }) =>
+      index.current(stage!.name, origin) !== id &&
+      (isVerifiedIn(status, stage!.name) ||
+        index
+          .promotions(stage!.name)
+          .some(it => it.startedAt && rolledBackBy(it).includes(id))),
+  );
   return [
     ...listCautions(decision).map(it => it.message),
     ...memberDecisions(decision).map(it => it.overwrites),
     hasFailed ? `This version has failed in ${stage!.name} before.` : undefined,
+    wasTakenBack
+      ? `This version was rolled back in ${stage!.name}.`
+      : undefined,
   ].find(Boolean);
 }
 

@@ -1,4 +1,5 @@
 import {
+  MemberFacts,
   isReleaseInProgress,
   assessTrain,
   isSameFreight,
@@ -16,13 +17,15 @@ import { PipelineAccess } from '../../engine/PipelineAccess';
 import { withOutcomes } from '../../engine/queries/outcomes';
 import { findDoubt } from '../../planner/trains/findDoubt';
 import { mapMembers } from './mapMembers';
+import { isArriving } from '../../planner/trains/planUndo';
 
 export interface MemberRecord extends StoredMember {
   /** Its promotions in this train, oldest first. */
   attempts: TrainPromotion[];
   /** The newest promotion of its present version, with the outcome. */
   promotion?: TrainPromotion;
-  isUndone: boolean;
+  undo: MemberFacts['undo'];
+  isArriving: boolean;
   doubt?: MemberDoubt;
 }
 
@@ -55,10 +58,20 @@ export async function readTrain(
         .filter(it => undoOf || isSameFreight(it.freight, member.freight))
         .slice(-1);
       const [promotion] = await withOutcomes(store, member.pipelineId, newest);
-      const isUndone = inStage.some(
-        it => it.trainId !== id && it.phase === 'Succeeded',
+      const [undo] = await withOutcomes(
+        store,
+        member.pipelineId,
+        inStage.filter(it => it.trainId !== id && it.startedAt).slice(-1),
       );
-      return { ...member, attempts, promotion, isUndone };
+      const arriving =
+        Boolean(undoOf) && !closed && (await readIsArriving(access, promotion));
+      return {
+        ...member,
+        attempts,
+        promotion,
+        undo: undo?.outcome?.state,
+        isArriving: arriving,
+      };
     },
   );
   const included = members.filter(it => !it.leftOut);
@@ -106,6 +119,29 @@ function assess(train: StoredTrain, members: MemberRecord[]): TrainRecord {
     })),
   });
   return { train, members, assessment };
+}
+
+async function readIsArriving(
+  access: PipelineAccess,
+  promotion: TrainPromotion | undefined,
+) {
+  if (
+    promotion?.outcome?.state !== 'Deploying' ||
+    promotion.outcome.problem === 'stalled'
+  ) {
+    return false;
+  }
+  const { pipelineId, stage: name, freight } = promotion;
+  const result = await queryPipeline(
+    access,
+    pipelineId,
+    snapshot => {
+      const stage = snapshot.pipeline.stages.find(it => it.name === name);
+      return stage && isArriving(snapshot, stage, freight);
+    },
+    { freight },
+  );
+  return result === true;
 }
 
 async function readDoubt(

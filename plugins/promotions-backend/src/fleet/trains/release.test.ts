@@ -7,6 +7,11 @@ import { OutboxRecorder } from '../../integrations/outbox/__testUtils__/OutboxRe
 
 const HOUR = 3_600_000;
 
+function withPush(stage: Stage): Stage {
+  const steps = stage.promotion.steps.map(it => ({ ...it, uses: 'git-push' }));
+  return { ...stage, promotion: { ...stage.promotion, steps } };
+}
+
 describeAnyDatabase('a train that goes out', databases => {
   const setUp = async (options?: ShopOptions) =>
     shopWorld(await databases.create(), options);
@@ -165,18 +170,37 @@ describeAnyDatabase('a train that goes out', databases => {
     expect(await shop.running()).toEqual(['api']);
   });
 
-  it('waits for a user if nothing shows that a member runs', async () => {
-    const onlyPushing = (stage: Stage): Stage => ({
-      ...stage,
-      targets: [],
-      requiredTargets: 0,
-      promotion: {
-        ...stage.promotion,
-        steps: stage.promotion.steps.map(it => ({ ...it, uses: 'git-push' })),
-      },
-    });
+  it('offers no retry that would deploy nothing, and says what a member that is left out has left in git', async () => {
     const shop = await setUp({
-      stages: { db: ([staging, prod]) => [staging, onlyPushing(prod)] },
+      stages: { db: ([staging, prod]) => [staging, withPush(prod)] },
+    });
+    const { id } = await shop.create();
+    await shop.deploy('db', '2.0.0', 'Failed');
+    expect((await shop.read(id)).members[0]).toMatchObject({
+      message: expect.stringContaining('retry in your deployment tool'),
+      actions: ['replace', 'leaveOut'],
+    });
+
+    await shop.proceed(id, 'db', 'leaveOut').expect(200);
+    await shop.deploy('api', '2.0.0');
+    await shop.deploy('web', '2.0.0');
+
+    const train = await shop.read(id);
+    expect(train).toMatchObject({
+      message: 'Released to prod, except db.',
+      isPartlyReleased: true,
+    });
+    expect(train.members[0].message).toContain('stays, also in git');
+  });
+
+  it('waits for a user if nothing shows that a member runs', async () => {
+    const shop = await setUp({
+      stages: {
+        db: ([staging, prod]) => [
+          staging,
+          { ...withPush(prod), targets: [], requiredTargets: 0 },
+        ],
+      },
     });
     const { id } = await shop.create();
     await shop.api.finish(shop.ids.db, 'prod');

@@ -10,7 +10,6 @@ import {
   ENGINE_ACTOR,
   entityName,
   personName,
-  describeForwardOnly,
   hasLanded,
 } from '@promotions/backstage-plugin-promotions-common/internal';
 import { digestOf } from '../../database/changeLog/entries';
@@ -54,7 +53,7 @@ export function previewRollback(
   return changeTrain(access, caller, id, async opened => {
     const { train, visible } = opened;
     const all = await planRollback(access, caller, opened);
-    const waveOf = reverseWaves(all.filter(it => it.status === 'member'));
+    const waveOf = reverseWaves(all.filter(isInUndo));
     const shown = all.filter(it => visible.has(memberId(it.member)));
     const known = await access.store.readFreightOf(
       shown.map(it => it.member.pipelineId),
@@ -181,7 +180,7 @@ function explainNoRollback(
 ): ConflictError {
   const reasons = rows.flatMap(({ member, status, message }) => {
     const place = visible.get(memberId(member));
-    return place && status === 'refused'
+    return place && status !== 'skipped' && message
       ? `${entityName(place.summary.entityRef)}: ${message}`
       : [];
   });
@@ -250,8 +249,8 @@ async function planMember(
       member.promotion?.phase === 'Pending';
     return { status: 'skipped', message: undo.message, mayStart };
   }
-  if (stage.promotion.forwardOnly) {
-    return { status: 'leftOut', message: describeForwardOnly(stage) };
+  if (undo.kind === 'leave') {
+    return { status: 'leftOut', message: undo.message };
   }
   if (undo.kind === 'refuse' || !isAllowed) {
     const denied = `${personName(caller.actor.ref)} may not promote to ${stage.name}.`;
@@ -308,7 +307,7 @@ function toUndoMembers(
   all: UndoRow[],
   { leaveOut = [], mark }: RollBackTrainRequest,
 ): StoredMember[] {
-  const rows = all.filter(it => it.status !== 'skipped' || it.mayStart);
+  const rows = all.filter(isInUndo);
   const waveOf = reverseWaves(rows);
   return rows.map(({ member, freight, status, hasFailed, ...row }) => {
     const message = row.storedRefusal ?? row.message ?? '';
@@ -334,6 +333,10 @@ function toUndoMembers(
       }),
     };
   });
+}
+
+function isInUndo({ status, mayStart }: UndoRow): boolean {
+  return status !== 'skipped' || mayStart === true;
 }
 
 function reverseWaves(rows: UndoRow[]): (member: StoredMember) => number {

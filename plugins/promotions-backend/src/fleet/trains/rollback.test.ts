@@ -47,6 +47,31 @@ describeAnyDatabase('rolling a train back', databases => {
     });
   });
 
+  it('waits for each deployment, ends after the last, and shows a failed one on both trains', async () => {
+    const { shop, id, release } = await setUp();
+    await release();
+    const undo = await shop.rollBack(id, { leaveOut: [shop.memberId('db')] });
+
+    await shop.api.finish(shop.ids.web, 'prod');
+    expect(await shop.running()).toEqual([]);
+    await shop.report('web', 'prod', '1.0.0');
+    expect(await shop.running()).toEqual(['api']);
+    await shop.api.finish(shop.ids.api, 'prod');
+    await shop.api.settle();
+    expect((await shop.read(undo.id)).state).toBe('running');
+    await shop.report('api', 'prod', '1.0.0', 'Failed');
+    await shop.api.settle();
+
+    expect((await shop.read(undo.id)).message).toBe(
+      'Ended without rolling back api and db.',
+    );
+    expect(summarize(await shop.read(id))).toEqual([
+      '1 db 2.0.0 released',
+      '2 api 2.0.0 failed',
+      '3 web 2.0.0 rolledBack',
+    ]);
+  });
+
   it('takes back only what has landed, and marks only what has failed', async () => {
     const { shop, id } = await setUp();
     await shop.deploy('db', '2.0.0');
@@ -67,8 +92,8 @@ describeAnyDatabase('rolling a train back', databases => {
     ]);
     expect((await shop.preview()).rows.map(it => it.message)).toEqual([
       undefined,
-      undefined,
       'Rolled back in prod by ada. Choose the version to release it anyway.',
+      'This version was rolled back in prod. Choose the version to release it anyway.',
     ]);
   });
 
@@ -96,11 +121,9 @@ describeAnyDatabase('rolling a train back', databases => {
     }
 
     expect((await shop.read(undo.id)).message).toBe('Rolled back in prod.');
-    expect((await shop.preview()).rows.map(it => it.message)).toEqual([
-      undefined,
-      undefined,
-      undefined,
-    ]);
+    await expect(shop.create()).rejects.toThrow(
+      /web: This version was rolled back in prod/,
+    );
   });
 
   it('does not wait for a later train in the same stages', async () => {
@@ -171,8 +194,10 @@ describeAnyDatabase('rolling a train back', databases => {
     const undo = await shop.rollBack(id);
 
     expect(undo.members[0]).toMatchObject({
-      state: 'failed',
-      message: 'prod has been given 2.0.1 since the train.',
+      state: 'leftOut',
+      message: expect.stringContaining(
+        'prod has been given 2.0.1 since the train',
+      ),
     });
     expect(await shop.running()).toEqual(['api']);
   });

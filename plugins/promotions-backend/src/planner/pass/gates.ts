@@ -3,9 +3,11 @@ import {
   stageGates,
   PipelineSnapshot,
 } from '@promotions/backstage-plugin-promotions-common/internal';
-import { Gate, Stage } from '@promotions/backstage-plugin-promotions-common';
-
-type GateOf<TKind extends Gate['kind']> = Extract<Gate, { kind: TKind }>;
+import {
+  GateOf,
+  Gate,
+  Stage,
+} from '@promotions/backstage-plugin-promotions-common';
 
 /**
  * Finds the gate of the given kind behind a requirement, from the document or a

@@ -3,6 +3,7 @@ import {
   Stage,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
+  findDecidingTarget,
   baselineIn,
   describeForwardOnly,
   PipelineSnapshot,
@@ -13,6 +14,7 @@ import {
   versionIn,
   hasLanded,
 } from '@promotions/backstage-plugin-promotions-common/internal';
+import { stageFacts } from '../findings/collectFacts';
 
 /** A promotion of a train's member, with what it replaced. */
 type TrainAttempt = Promotion & Pick<PromotionPlan, 'replaces' | 'actual'>;
@@ -23,6 +25,8 @@ export type UndoOfMember =
   | { kind: 'wait'; freight: string[] }
   /** The train has not changed the stage, or its change is gone. */
   | { kind: 'unchanged'; message: string }
+  /** The stage keeps its version on purpose, which is no failure of the undo. */
+  | { kind: 'leave'; message: string }
   | { kind: 'refuse'; message: string };
 
 /** Returns the IDs of the freight that git or the cluster had before a promotion. */
@@ -47,7 +51,7 @@ export function planUndo(
     return { kind: 'unchanged', message: 'The train has not changed it.' };
   }
   if (stage.promotion.forwardOnly) {
-    return { kind: 'refuse', message: describeForwardOnly(stage) };
+    return { kind: 'leave', message: describeForwardOnly(stage) };
   }
   const released = attempts.flatMap(it => it.freight);
   const originOf = (id: string) => snapshotIndex(snapshot).freight(id)?.origin;
@@ -76,8 +80,8 @@ export function planUndo(
   if (other !== undefined) {
     const version = other ? versionIn(snapshot, other) : 'another version';
     return {
-      kind: 'refuse',
-      message: `${stage.name} has been given ${version} since the train.`,
+      kind: 'leave',
+      message: `${stage.name} has been given ${version} since the train, and keeps it even if its dependencies go back. To take it back too, use its card.`,
     };
   }
   const { startedAt = '' } = landed.at(-1) ?? first;
@@ -136,4 +140,28 @@ function listPresentVersions(
     ),
     ...running.filter(id => origins.includes(originOf(id))),
   ];
+}
+
+/**
+ * Whether a target is still changing to the freight. An earlier version can be unhealthy
+ * until the members that it depends on have gone back too, so health does not count.
+ */
+export function isArriving(
+  snapshot: PipelineSnapshot,
+  stage: Stage,
+  freight: string[],
+): boolean {
+  const facts = stageFacts(snapshot, stage);
+  const { incoming } = findDecidingTarget(readServing(facts)) ?? {};
+  const isCrashing =
+    incoming?.reason && freight.includes(incoming.freight ?? '');
+  return (
+    !isCrashing &&
+    facts.targets.some(
+      ({ state }) =>
+        ![state, ...(state?.reports ?? [])].some(
+          it => freight.includes(it?.freight ?? '') && it?.phase !== 'Started',
+        ),
+    )
+  );
 }

@@ -46,7 +46,7 @@ async function andManagePolicies(
 export const permissionChecks = {
   andManagePolicies,
 
-  /** Its processor annotates the entities that have a template, or they would have no tab. */
+  /** Allows the catalog plugin, whose processor needs the assignments to give templated entities their tab. */
   async orCatalogPlugin(
     call: Call<'listTemplateAssignments'>,
     permission: BasicPermission,

@@ -1,5 +1,6 @@
 import { isReleaseInProgress } from '../../execution/lifecycle';
 import {
+  ReleaseState,
   isLiveRequest,
   Promotion,
   TrainMemberState,
@@ -30,8 +31,10 @@ export interface MemberFacts {
   >;
   /** Whether any of its promotions has changed the stage, or may have. */
   hasLanded?: boolean;
-  /** Whether the train's undo has rolled it back. */
-  isUndone?: boolean;
+  /** The state of the release with which the train's undo rolls it back, once that has started. */
+  undo?: ReleaseState;
+  /** In an undo, whether its targets are still changing to the earlier version. */
+  isArriving?: boolean;
   /** Set only while a later member needs it to be healthy. */
   doubt?: MemberDoubt;
   /** In an undo, whether a user has let the next wave start before its promotion has ended. */
@@ -89,9 +92,9 @@ export function assessTrain(train: TrainFacts): TrainAssessment {
       hasTurn: wave <= lastWave,
     })),
     isPartlyReleased:
-      all.some(it => it.hasLanded && !it.isUndone) &&
       train.closed !== 'rolledBack' &&
-      all.some(it => !it.leftOut && it.state !== 'released'),
+      all.some(it => it.hasLanded) &&
+      all.some(it => (it.leftOut ? it.hasLanded : it.state !== 'released')),
   };
   if (train.closed) {
     return { ...common, state: train.closed, waitsFor: [] };
@@ -133,11 +136,13 @@ function listAwaited(
 ): Member[] {
   const started = members.filter(it => it.wave <= openWave);
   if (isUndo) {
-    return started.filter(
-      ({ state, promotion, isPassed }) =>
-        state !== 'failed' &&
-        promotion?.phase !== 'Succeeded' &&
-        !(isPassed && nextWave),
+    // The next wave needs only the deployments. The undo itself ends with its last verification.
+    return started.filter(({ state, promotion, isArriving, isPassed }) =>
+      nextWave
+        ? state !== 'failed' &&
+          !isPassed &&
+          (promotion?.phase !== 'Succeeded' || isArriving)
+        : state !== 'failed' && state !== 'released' && state !== 'rolledBack',
     );
   }
   const unfinished = started.filter(it => it.state !== 'released');
@@ -155,9 +160,14 @@ function assessMember(
   { closed, openWave }: TrainFacts,
   member: MemberFacts,
 ): MemberStatus {
-  const { leftOut, refusal, promotion, isUndone, doubt } = member;
-  if (isUndone) {
-    return { state: 'rolledBack' };
+  const { leftOut, refusal, promotion, undo, doubt } = member;
+  if (undo === 'Failed' || undo === 'Aborted') {
+    return { state: 'failed', message: 'Its rollback did not succeed.' };
+  }
+  if (undo) {
+    return isReleaseInProgress(undo)
+      ? { state: 'waiting', message: 'Its rollback is in progress.' }
+      : { state: 'rolledBack' };
   }
   if (leftOut ?? refusal) {
     return {

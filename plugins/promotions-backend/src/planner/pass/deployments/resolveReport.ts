@@ -89,7 +89,7 @@ export function resolveReport(
       ? [resolved.freight, ...resolved.also].map(({ id }) => id)
       : [result.freight ?? []].flat();
   const changes = trackChanges(previous, raw, freight);
-  // A revision that is resolved later is still the first.
+  // Keep `firstSighting` if the same revision is matched to freight only later.
   const firstSighting =
     place.stage.external &&
     (!previous ||

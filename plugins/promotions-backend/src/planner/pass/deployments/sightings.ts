@@ -71,7 +71,7 @@ export function freightOfUnknown(
   if (!artifact) {
     return undefined;
   }
-  // New freight is placed among all others.
+  // Ordering new freight requires the origin's complete list.
   requireAllFreight(snapshot);
   const artifacts = [artifact];
   return { id: freightId(origin, artifacts), origin, artifacts };
