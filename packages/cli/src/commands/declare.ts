@@ -66,7 +66,7 @@ export function declareServerCommands(program: Command, lazy: Lazy): Command[] {
     .option('--with <version>', 'promote this version in the same set', collect)
     .option(
       '--force',
-      'allow a current, older, rolled-back, removed or missing version',
+      "allow a current, older, rolled-back, removed or missing version, or one beside the stage's train",
     )
     .option(...NO_MARK)
     .option(...SOURCE_HEAD)

@@ -107,7 +107,7 @@ export const approve = command(
     if (!digest) {
       throw new CliError(
         'refused',
-        `You can approve no member. An approver must be named by the requirement, and usually cannot be the requester. ${train.message}`,
+        `No member waits for your approval. It must come from a named approver, and usually not from the requester. ${train.message}`,
       );
     }
     if (plan && plan !== digest) {

@@ -32,7 +32,7 @@ export function declareTrainCommands(program: Command, lazy: Lazy): Command[] {
   return [
     declare(
       'create',
-      'Request the release of what the upstream stages run together.',
+      'Request a train with the versions that the upstream stages run.',
     )
       .requiredOption(
         '--to <environment>',

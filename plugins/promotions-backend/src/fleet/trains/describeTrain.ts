@@ -327,7 +327,12 @@ function describeState(
       if (failed.length > 0 && undoOf) {
         return `Ended without rolling back ${nameMembers([...failed, ...left])}.`;
       }
-      return `${undoOf ? 'Rolled back in' : 'Released to'} ${environment}${except}.`;
+      const gone = members.filter(it => it.state === 'rolledBack');
+      const since =
+        gone.length > 0 && !undoOf
+          ? ` Rolled back since: ${nameMembers(gone)}.`
+          : '';
+      return `${undoOf ? 'Rolled back in' : 'Released to'} ${environment}${except}.${since}`;
     }
     case 'withdrawn':
       return withCause(

@@ -197,10 +197,13 @@ async function describeEnd(
       ...(original ? await listRecipients(access, original) : []),
     ],
     title: undoOf
-      ? `“${title}” has ended.`
+      ? `“${title}” ${hasFailed ? 'is incomplete' : 'has succeeded'}.`
       : `The train “${title}” was released to ${environment}.`,
     // Its requester may not be allowed to view every member.
-    description: hasFailed ? 'Some members were not rolled back.' : '',
+    description:
+      hasFailed || assessment.members.some(it => it.state === 'leftOut')
+        ? `Some members were not ${undoOf ? 'rolled back' : 'released'}.`
+        : '',
     severity: hasFailed ? 'high' : 'low',
   };
 }

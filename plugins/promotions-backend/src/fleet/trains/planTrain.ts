@@ -14,8 +14,8 @@ import {
   TrainRequest,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
+  displayVersion,
   isVerifiedIn,
-  rolledBackBy,
   snapshotIndex,
   entityName,
   findMembership,
@@ -297,7 +297,7 @@ async function checkMember(
   if (warning && !row.isChosen) {
     return {
       status: 'needsChoice',
-      message: `${warning} Choose the version to release it anyway.`,
+      message: `${formatList(row.freight.map(displayVersion))}: ${warning} Choose the version to release it anyway.`,
     };
   }
   const blocker = !promotion.request?.awaitsTurn && promotion.message;
@@ -316,22 +316,18 @@ function findWarning(
   const hasFailed = stageFailures(snapshot, stage!).some(failure =>
     freight.some(it => it.id === failure.freight),
   );
-  const index = snapshotIndex(snapshot);
-  // The rollback of a train marks only the versions that have failed. The others must not return unasked either.
+  // A user can deploy an older version without marking the newer one, which leaves no objection.
   const wasTakenBack = freight.some(
     ({ id, origin, status }) =>
-      index.current(stage!.name, origin) !== id &&
-      (isVerifiedIn(status, stage!.name) ||
-        index
-          .promotions(stage!.name)
-          .some(it => it.startedAt && rolledBackBy(it).includes(id))),
+      snapshotIndex(snapshot).current(stage!.name, origin) !== id &&
+      isVerifiedIn(status, stage!.name),
   );
   return [
     ...listCautions(decision).map(it => it.message),
     ...memberDecisions(decision).map(it => it.overwrites),
     hasFailed ? `This version has failed in ${stage!.name} before.` : undefined,
     wasTakenBack
-      ? `This version was rolled back in ${stage!.name}.`
+      ? `${stage!.name} had this version before, and went back.`
       : undefined,
   ].find(Boolean);
 }

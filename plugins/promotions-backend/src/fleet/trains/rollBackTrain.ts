@@ -70,7 +70,10 @@ export function previewRollback(
         wave: status === 'member' ? waveOf(member) : undefined,
         ...nameVersions(
           known.filter(it => it.pipelineId === member.pipelineId),
-          { freight, replaces: listReleased(member) },
+          {
+            freight,
+            replaces: status === 'member' ? listReleased(member) : [],
+          },
         ),
       }),
     );
@@ -297,7 +300,9 @@ async function planMember(
     status: 'member',
     freight,
     hasFailed,
-    message: preview?.promotion.message || undefined,
+    message: undo.isInGit
+      ? 'Git already has the earlier version. The rollback only records that.'
+      : preview?.promotion.message || undefined,
   };
 }
 

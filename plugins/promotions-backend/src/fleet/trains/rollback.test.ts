@@ -1,4 +1,5 @@
 import { describeAnyDatabase } from '@promotions/testkit/databases';
+import { Decision } from '@promotions/backstage-plugin-promotions-common';
 import {
   COMPONENTS,
   ShopOptions,
@@ -92,8 +93,9 @@ describeAnyDatabase('rolling a train back', databases => {
     ]);
     expect((await shop.preview()).rows.map(it => it.message)).toEqual([
       undefined,
-      'Rolled back in prod by ada. Choose the version to release it anyway.',
-      'This version was rolled back in prod. Choose the version to release it anyway.',
+      ...Array(2).fill(
+        '2.0.0: Rolled back in prod by ada. Choose the version to release it anyway.',
+      ),
     ]);
   });
 
@@ -122,8 +124,42 @@ describeAnyDatabase('rolling a train back', databases => {
 
     expect((await shop.read(undo.id)).message).toBe('Rolled back in prod.');
     await expect(shop.create()).rejects.toThrow(
-      /web: This version was rolled back in prod/,
+      /web: 2.0.0: Rolled back in prod/,
     );
+  });
+
+  it('warns of an unmarked version in its own stage only, and does not suggest it', async () => {
+    const { shop, id, release } = await setUp();
+    await release();
+    await shop.rollBack(id);
+    await shop.deploy('web', '1.0.0');
+
+    const { body } = await shop.api.call(
+      'get',
+      `/pipelines/${shop.ids.web}/decisions?freight=2.0.0`,
+    );
+
+    expect(
+      body.items.map((it: Decision) => [it.stage, it.warnings?.length]),
+    ).toEqual([
+      ['staging', undefined],
+      ['prod', 1],
+    ]);
+    expect((await shop.prod('web')).suggestion?.freight).not.toBe(
+      body.items[1].freight,
+    );
+  });
+
+  it('says that a member of a released train was rolled back on its card', async () => {
+    const { shop, id, release } = await setUp();
+    await release();
+    await shop.promote('api', 'prod', '1.0.0', { rollback: true }).expect(201);
+    await shop.deploy('api', '1.0.0');
+
+    expect(await shop.read(id)).toMatchObject({
+      isPartlyReleased: false,
+      message: 'Released to prod. Rolled back since: api.',
+    });
   });
 
   it('does not wait for a later train in the same stages', async () => {
@@ -195,9 +231,7 @@ describeAnyDatabase('rolling a train back', databases => {
 
     expect(undo.members[0]).toMatchObject({
       state: 'leftOut',
-      message: expect.stringContaining(
-        'prod has been given 2.0.1 since the train',
-      ),
+      message: expect.stringContaining('prod got 2.0.1 after the train'),
     });
     expect(await shop.running()).toEqual(['api']);
   });

@@ -20,7 +20,8 @@ import { stageFacts } from '../findings/collectFacts';
 type TrainAttempt = Promotion & Pick<PromotionPlan, 'replaces' | 'actual'>;
 
 export type UndoOfMember =
-  | { kind: 'rollBack'; freight: string[] }
+  /** `isInGit`: a commit has already put the earlier version back. */
+  | { kind: 'rollBack'; freight: string[]; isInGit: boolean }
   /** A promotion is running, and has not landed. Its end shows whether it has changed the stage. */
   | { kind: 'wait'; freight: string[] }
   /** The train has not changed the stage, or its change is gone. */
@@ -81,7 +82,7 @@ export function planUndo(
     const version = other ? versionIn(snapshot, other) : 'another version';
     return {
       kind: 'leave',
-      message: `${stage.name} has been given ${version} since the train, and keeps it even if its dependencies go back. To take it back too, use its card.`,
+      message: `${stage.name} got ${version} after the train, and keeps it even if its dependencies go back. To revert it too, roll back the stage itself.`,
     };
   }
   const { startedAt = '' } = landed.at(-1) ?? first;
@@ -96,7 +97,15 @@ export function planUndo(
   if (isBack) {
     return { kind: 'unchanged', message: 'It has been rolled back already.' };
   }
-  return { kind: running ? 'wait' : 'rollBack', freight };
+  const inGit = readServing(readStageRecords(snapshot, stage)).facts.flatMap(
+    it => it.inGit?.freight ?? [],
+  );
+  const isInGit =
+    freight.every(id => inGit.includes(id)) &&
+    !inGit.some(id => released.includes(id));
+  return running
+    ? { kind: 'wait', freight }
+    : { kind: 'rollBack', freight, isInGit };
 }
 
 /** Before its first promotion, a stage has only the baseline that was found in git. */

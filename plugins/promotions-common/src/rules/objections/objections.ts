@@ -17,6 +17,8 @@ import { reintroductions } from './reintroductions';
 import { upstreamFailures } from './upstreamFailures';
 import { withdrawalIn } from './withdrawal';
 import { findLoweredUpstreams } from './loweredUpstreams';
+import { findUnmarkedUndo } from './undoneByTrain';
+import { markOf } from '../rollbackMarks';
 
 /** Something that is known against a version in a stage. */
 export interface Objection {
@@ -42,10 +44,15 @@ export function objectionsTo(
   freight: FreightWithStatus,
 ): Objection[] {
   const index = snapshotIndex(snapshot);
+  const undo = findUnmarkedUndo(index.promotions(stage.name), freight.id);
+  const rollbacks = [
+    ...index.rollbacks(freight),
+    ...(undo ? [{ stage: stage.name, ...markOf(undo) }] : []),
+  ];
   const all = recordedObjections(stage, {
     rejection: index.rejections().find(stage, freight),
     withdrawal: withdrawalIn(snapshot, stage, freight),
-    rollbacks: index.rollbacks(freight).map(it => ofRollback(index, it)),
+    rollbacks: rollbacks.map(it => ofRollback(index, it)),
   });
   for (const rollback of reintroductions(index, stage, freight)) {
     all.push({ kind: 'rolledBackArtifact', ...ofRollback(index, rollback) });

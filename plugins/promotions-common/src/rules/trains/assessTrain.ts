@@ -94,7 +94,11 @@ export function assessTrain(train: TrainFacts): TrainAssessment {
     isPartlyReleased:
       train.closed !== 'rolledBack' &&
       all.some(it => it.hasLanded) &&
-      all.some(it => (it.leftOut ? it.hasLanded : it.state !== 'released')),
+      all.some(it =>
+        it.leftOut
+          ? it.hasLanded
+          : train.closed !== 'released' && it.state !== 'released',
+      ),
   };
   if (train.closed) {
     return { ...common, state: train.closed, waitsFor: [] };

@@ -65,6 +65,7 @@ describeAnyDatabase('published operations', databases => {
       findCommits: 200,
       planBulk: 200,
       listInbox: 200,
+      listTrains: 200,
       listPermissions: 200,
     };
     for (const { path, method, operationId, tags } of described.filter(
