@@ -182,7 +182,7 @@ export const pictures: Picture[] = [
         .getByText(/deploying/)
         .waitFor({ timeout: 90_000 });
       return [
-        page.getByRole('heading', { name: 'Shop, weekly release' }),
+        page.getByRole('link', { name: /^Back to/ }),
         page.getByRole('list', { name: 'Waves' }),
       ];
     },

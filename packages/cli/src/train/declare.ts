@@ -36,7 +36,7 @@ export function declareTrainCommands(program: Command, lazy: Lazy): Command[] {
     )
       .requiredOption(
         '--to <environment>',
-        'destination: an environment, or the name of the stages',
+        'environment, or the name of stages that have none',
       )
       .option('--system <name>', "select a System's components")
       .option('--pipeline <name>', 'select this component instead', collect)

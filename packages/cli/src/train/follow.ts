@@ -39,7 +39,7 @@ export async function followTrain(
     if (io.now() >= deadline) {
       throw new CliError(
         'timedOut',
-        `Timed out. ${train.message} Train ${train.id} continues on the server.`,
+        `Timed out. ${[train.message, ...train.members.flatMap(it => it.pullRequest ?? [])].join(' ')} Train ${train.id} continues on the server.`,
       );
     }
     progress.waiting(train.message);

@@ -1,7 +1,6 @@
 import { useState } from 'react';
 import { useParams } from 'react-router-dom';
 import ArrowBackIcon from '@material-ui/icons/ArrowBack';
-import ArrowForwardIcon from '@material-ui/icons/ArrowForward';
 import { useRouteRef } from '@backstage/frontend-plugin-api';
 import { EntityDisplayName } from '@backstage/plugin-catalog-react';
 import { Container, Link, Text } from '@backstage/ui';
@@ -77,9 +76,7 @@ function TrainView({ train, refresh }: { train: Train; refresh(): void }) {
             <h2>
               {t('train.wave', { number: String(wave) })}
               {index < waves.length - 1 && (
-                <span aria-hidden className={styles.connector}>
-                  <ArrowForwardIcon fontSize="inherit" />
-                </span>
+                <span aria-hidden className={styles.connector} />
               )}
             </h2>
             {train.members

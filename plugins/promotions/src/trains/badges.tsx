@@ -44,7 +44,9 @@ export function TrainBadges({ train }: { train: Train }) {
         {t(`train.state.${state}`)}
       </StatusBadge>
       {train.isPartlyReleased && !isUndo && (
-        <StatusBadge tone="warning">{t('train.state.partly')}</StatusBadge>
+        <StatusBadge tone={train.state === 'running' ? 'neutral' : 'warning'}>
+          {t('train.state.partly')}
+        </StatusBadge>
       )}
     </>
   );

@@ -316,6 +316,12 @@ function describeState(
   const { closed, undoOf, environment } = train;
   const failed = members.filter(it => it.state === 'failed');
   const by = closed?.by ? ` by ${personName(closed.by)}` : '';
+  const hasLaterWave = train.members.some(
+    it => !it.leftOut && it.wave > train.openWave,
+  );
+  // A rollback never waits for its turn, so an undo cannot request its later members in advance.
+  const later =
+    undoOf && hasLaterWave ? ' Each later wave may need its own approval.' : '';
   const [first] = awaited;
   const cause = awaited.every(it => it?.message === first?.message)
     ? first?.message
@@ -347,10 +353,13 @@ function describeState(
       return withCause(`Stopped at ${nameMembers(awaited)}`, cause);
     default:
       if (awaited.length === 0) {
-        return 'Starting the next wave.';
+        return hasLaterWave ? 'Starting the next wave.' : 'Finishing.';
+      }
+      if (awaited.every(it => it?.state === 'running' && !it.pullRequest)) {
+        return `${undoOf ? 'Rolling back' : 'Releasing'} ${nameMembers(awaited)}.`;
       }
       return awaited.every(it => it?.state === 'needsApproval')
-        ? `Waiting for the approval of ${nameMembers(awaited)}.`
+        ? `Waiting for the approval of ${nameMembers(awaited)}.${later}`
         : withCause(`Waiting for ${nameMembers(awaited)}`, cause);
   }
 }

@@ -172,7 +172,7 @@ async function describeStop(
     title: `The train “${train.title}” has stopped.`,
     description: [
       names && withCause(`It stopped at ${names}`, message),
-      "Later waves wait. The train's page has the ways to go on.",
+      'Later waves wait. Open the train to choose what happens next.',
     ]
       .filter(Boolean)
       .join(' '),

@@ -78,7 +78,7 @@ export function planRows(snapshot: EngineSnapshot, options: RowOptions): Row[] {
         snapshot,
         freight: [],
         status: 'skipped',
-        message: `It has no stage in ${environment}.`,
+        message: `It has no stage in the environment ${environment}.`,
       },
     ];
   }

@@ -162,6 +162,22 @@ describeAnyDatabase('rolling a train back', databases => {
     });
   });
 
+  it('says that later waves may need their own approval', async () => {
+    const { shop, id, release } = await setUp();
+    await release();
+    await shop
+      .post('/policies', {
+        name: 'review',
+        stages: ['prod'],
+        gates: [{ name: 'review', approval: {} }],
+      })
+      .expect(201);
+
+    expect((await shop.rollBack(id)).message).toBe(
+      'Waiting for the approval of web. Each later wave may need its own approval.',
+    );
+  });
+
   it('does not wait for a later train in the same stages', async () => {
     const { shop, id, release } = await setUp();
     await release();
