@@ -123,6 +123,7 @@ describe('an MCP client', () => {
       'abort',
       'rollback',
       'validate',
+      'explain-train',
     ]);
   });
 

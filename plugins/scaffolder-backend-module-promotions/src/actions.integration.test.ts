@@ -190,6 +190,7 @@ describe('templates and promotions', () => {
       'promotions:approve',
       'promotions:create-freight',
       'promotions:explain-decision',
+      'promotions:explain-train',
       'promotions:get-log',
       'promotions:get-status',
       'promotions:list-pipelines',
