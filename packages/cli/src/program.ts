@@ -145,7 +145,8 @@ export async function runProgram(argv: string[], io: Io): Promise<number> {
     load: () => Promise<CommandModule<A, O>>,
   ) =>
     async function action() {
-      // An unset variable must not select a default, such as of a rollback.
+      // An unset shell variable yields an empty argument. It must not count as omitted,
+      // or `rollback` would choose the version itself.
       if (this.args.includes('')) {
         throw new CliError(
           'usage',

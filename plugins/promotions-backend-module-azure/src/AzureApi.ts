@@ -15,7 +15,10 @@ import { z } from 'zod';
 
 const PAGE_SIZE = 100;
 
-/** 201 is documented as 200, and 203 is the sign-in page. */
+/**
+ * Azure DevOps can answer 201 where it documents 200. It answers an unauthenticated
+ * request with 203 and its sign-in page.
+ */
 const EQUIVALENT_STATUSES: Record<number, number> = { 201: 200, 203: 401 };
 
 const errorSchema = z.object({ message: z.string() });

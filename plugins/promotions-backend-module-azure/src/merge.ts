@@ -31,7 +31,8 @@ export async function merge(
   const unmet = policies.filter(
     ({ kind, state }) => kind !== 'strategy' && state !== 'passed',
   );
-  // The flag overrides every policy, so all others must be met first.
+  // Azure's bypass flag overrides every policy, but `bypass` may skip only the reviews.
+  // So all other policies must be met first.
   const bypassed = unmet.filter(
     ({ kind, isRequired }) => bypass && kind === 'review' && isRequired,
   );

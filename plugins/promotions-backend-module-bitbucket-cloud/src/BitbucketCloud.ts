@@ -69,7 +69,8 @@ export class BitbucketCloud implements PullRequestProvider, ForgeProvider {
   async open(call: ForgeCall, request: NewPullRequest): Promise<PullRequest> {
     const api = this.#api(call);
     const { sourceBranch: source, targetBranch: target, title } = request;
-    // Bitbucket would overwrite it instead of reporting an error.
+    // If these branches already have an open pull request, Bitbucket overwrites it
+    // instead of reporting an error, so check first.
     const filter = { state: 'open', source, target } as const;
     const [existing] = await listPulls(api, filter, MAX_PULLS_OF_BRANCH);
     if (existing) {

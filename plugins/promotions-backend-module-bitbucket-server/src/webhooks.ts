@@ -41,7 +41,8 @@ export function createWebhooks(
       if (!source || baseUrls.length === 0) {
         return undefined;
       }
-      // Documents use the clone URL, and pull requests that of the pages.
+      // Report both URLs of the repository: pipeline documents use its clone URL, and
+      // pull requests use its web URL.
       const [repository, ...aliases] = baseUrls
         .map(url =>
           bitbucketServerPageUrl(url, source.project.key, source.slug),

@@ -19,8 +19,9 @@ export class Conflicts {
   constructor(private readonly now: () => Date) {}
 
   /**
-   * Only an attempt to update the branch tells the two apart. It can restart
-   * CI, so it is made only if the state persists.
+   * Checks for a conflict by trying to update the branch, which is the only way to
+   * distinguish it from a pending check. An update can restart CI, so it is tried only
+   * if the pull request remains unmergeable.
    *
    * @returns `suspected` if the state persists, but `mayUpdate` is false
    */

@@ -98,7 +98,8 @@ export async function updateBranch(
     return;
   }
   const settings = await readSettings(api);
-  // A fast-forward would bring a merge commit into the linear history.
+  // Updating by merge adds a merge commit, which a fast-forward would then bring into
+  // the target's linear history. Rebase instead, if that is allowed.
   const rebases =
     styleOf(settings, method) === 'fast-forward-only' &&
     settings.allow_rebase_update;

@@ -40,7 +40,10 @@ export const refsSchema = listOf(
 
 export type GiteaPull = z.infer<typeof pullSchema>;
 
-/** Makes a title that of a draft, unless the server has other prefixes. */
+/**
+ * The title prefix that marks a pull request as a draft, unless the server configures
+ * other prefixes.
+ */
 export const DRAFT_PREFIX = 'WIP: ';
 
 /** A draft is never mergeable, and an up-to-date branch cannot conflict. */

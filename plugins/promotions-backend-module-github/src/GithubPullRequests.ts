@@ -220,7 +220,8 @@ export class GithubPullRequests implements PullRequestProvider {
       if (refusals.length > 0) {
         throw new TerminalError(refusals.join(' '));
       }
-      // It is not restored, because GitHub would then merge as these credentials.
+      // Converting to a draft disables auto-merge, so notify the user. It is not
+      // enabled again later, because GitHub would then merge with our credentials.
       if (draft && pull.auto_merge) {
         await addComment(api, number, AUTO_MERGE_NOTICE);
       }

@@ -78,7 +78,10 @@ export function isAction({ app }: CheckRun): boolean {
   return app?.slug === 'github-actions';
 }
 
-/** Only a run without success can make the workflows matter. */
+/**
+ * Reads the commit's workflow runs only if an Actions job has completed without
+ * success. Only then can they change the result.
+ */
 async function relevantWorkflowRuns(api: GithubApi, runs: CheckRun[]) {
   const unsuccessful = runs.find(
     run =>

@@ -230,7 +230,8 @@ async function blocked(
       ? idle(pull, 'has passed its checks, but GitHub still blocks it.')
       : waitingForRule(pull, causes);
   }
-  // GitHub would bypass the checks as well.
+  // A bypass skips all rules, including the required checks. So bypass only if the
+  // checks and the other requirements are confirmed to be met.
   const unconfirmed = [
     ...(missing ? [] : ['the required checks']),
     ...named('unconfirmed'),

@@ -48,7 +48,8 @@ export function requiresOnlyChecks(
     if (!isComplete || !node) {
       return false;
     }
-    // The rule is also null for an administrator's token on a protected branch.
+    // `refUpdateRule` is null for an unprotected branch, but also for an
+    // administrator's token on a protected one. The REST API distinguishes the two.
     return (
       node.baseRef.refUpdateRule !== null ||
       (await readBranch(api, pull.base.ref))?.protection?.enabled === false

@@ -206,8 +206,8 @@ async function codeScanning(
   const open: Requirement[] = [];
   for (const thresholds of tools ?? []) {
     const name = `code scanning by ${thresholds.tool}`;
-    // A job of that name uploads no results by passing, and `neutral` means
-    // that some results are missing.
+    // Ignore Actions jobs that have the tool's name, because a job can pass without
+    // uploading results. The conclusion `neutral` means that some results are missing.
     const runs = await readCheckRuns(subject, thresholds.tool);
     const result = newest(runs?.filter(run => !isAction(run)));
     const hasAlert = await hasBlockingAlert(api, pull.number, thresholds);

@@ -144,7 +144,8 @@ export const branchRulesSchema = z.array(
       })
       .partial()
       .optional()
-      // A new rule type can reuse a name for something else.
+      // Ignore parameters that do not parse: a new rule type may use one of these names
+      // for a value of another type.
       .catch(undefined),
   }),
 );

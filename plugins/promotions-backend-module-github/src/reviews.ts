@@ -30,8 +30,9 @@ export async function listChangeRequesters(
 }
 
 /**
- * False if that is unknown, so that a valid objection is never ignored. An App
- * is not a collaborator, whatever its permissions.
+ * Whether a reviewer is known to lack write access. False if in doubt, so that a valid
+ * request for changes is never ignored. That includes Apps, which GitHub does not list
+ * as collaborators, whatever their permissions.
  */
 async function lacksWriteAccess(
   api: GithubApi,

@@ -20,7 +20,10 @@ const repositorySchema = z.object({
   repository: z.object({ databaseId: z.number() }),
 });
 
-/** By run. GraphQL has no conditional requests, and each poll needs the source. */
+/**
+ * Cached by workflow run. Each poll needs the source, and GraphQL has no conditional
+ * requests that would spare the rate limit.
+ */
 const sources = new Cache<{ id?: number }>({ ttlMs: 5 * 60_000 });
 
 /**

@@ -59,7 +59,8 @@ export class GitlabDeployments implements ForgeDeployments {
       .filter(
         each =>
           each.sha === commit &&
-          // A deployment whose ID was lost has never been updated.
+          // This finds a deployment that was created, but whose ID was lost. Without
+          // its ID it was never updated, so it is still running.
           each.status === 'running' &&
           !each.deployable &&
           Date.parse(each.created_at) >= since,

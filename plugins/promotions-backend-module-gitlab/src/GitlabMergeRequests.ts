@@ -204,7 +204,8 @@ export class GitlabMergeRequests implements PullRequestProvider {
     const [newest, ...older] = found.filter(
       each => each.source_project_id === each.target_project_id,
     );
-    // The steps only continue the newest merge request of a branch.
+    // Only the newest merge request needs its merged commit, because the steps never
+    // resume an older one.
     return newest
       ? [await withMergedCommit(api, newest), ...older].map(toPullRequest)
       : [];

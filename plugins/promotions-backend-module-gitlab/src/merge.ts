@@ -119,7 +119,8 @@ export async function merge(
   if (after.detailed_merge_status === 'need_rebase') {
     return retrySoon(after, 'lost to a concurrent merge.');
   }
-  // Without an error, the status was outdated. The next poll reads the cause.
+  // If GitLab reports no merge error, the status that allowed the merge was outdated.
+  // The next poll reads the real cause.
   const wait = after.merge_error ? waiting : idle;
   return (
     checkState(after, head) ??

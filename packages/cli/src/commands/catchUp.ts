@@ -67,7 +67,10 @@ async function readPlans(client: PromotionsClient) {
   return { plans, pullRequests: [...byUrl.values()] };
 }
 
-/** Returns the errors. One pipeline must not keep the others behind. */
+/**
+ * Applies each plan and returns the errors, so that one failing pipeline does not stop
+ * the others.
+ */
 async function applyPlans(client: PromotionsClient, plans: CatchUpPlan[]) {
   const failures: string[] = [];
   for (const plan of plans) {
@@ -82,7 +85,10 @@ async function applyPlans(client: PromotionsClient, plans: CatchUpPlan[]) {
   return failures;
 }
 
-/** Binds the command that applies a plan to the one that was reviewed. */
+/**
+ * Returns the ID that `--apply` must repeat. It changes with any plan, so only the
+ * plans that the user has reviewed are applied.
+ */
 function identify(plans: CatchUpPlan[]): string {
   const digests = plans.map(it => `${it.pipelineId} ${it.digest}`);
   return createHash('sha256').update(digests.join()).digest('hex').slice(0, 12);

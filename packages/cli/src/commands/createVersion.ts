@@ -28,14 +28,16 @@ export async function run(
 ): Promise<number> {
   const { promoteTo, waitFor, reason } = options;
   const request = await versionRequest(options, io);
-  // An empty value, such as an unset variable, is an unknown stage.
+  // An empty `--promote-to`, such as from an unset shell variable, must fail as an
+  // unknown stage instead of being ignored.
   const targets = promoteTo === undefined ? [] : promotionTargets(promoteTo);
   if (waitFor !== undefined) {
     targets.push({ stage: waitFor, mode: 'observe' });
   }
   return runSession(pipeline, options, io, async session => {
     const { client, progress, result } = session;
-    // Check the stages first, because a policy may promote the version at once.
+    // Check the stage names before creating the version. A policy may promote it at
+    // once, even if the command then fails on a mistyped name.
     if (targets.length > 0) {
       const board = await client.getBoard(pipeline);
       for (const { stage, mode } of targets) {

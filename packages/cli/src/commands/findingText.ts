@@ -8,7 +8,7 @@ import {
 /** The actions of a finding, unless it is ordinary waiting. */
 export function optionsOf(finding: Finding): string {
   const actions = needsAttention(finding) ? finding.actions : [];
-  // `noWayBack` is a statement.
+  // `noWayBack` states a fact instead of offering an alternative, so it gets no "Or:".
   return actions
     .map(({ kind, text }, n) =>
       n > 0 && kind !== 'noWayBack' ? `Or: ${text}` : text,

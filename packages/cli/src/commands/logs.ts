@@ -96,7 +96,8 @@ async function findExternalRun(
   { external, run: latest }: BoardStage,
   version: string | undefined,
 ) {
-  // After a hand-back, the latest run can still be that of a promotion.
+  // If the stage has only recently become external, its latest run can still belong to
+  // a promotion.
   if (!external || !latest || latest.promotionId) {
     return undefined;
   }

@@ -112,7 +112,10 @@ export function versionSummary(freight: Freight) {
   return { version: freightVersion(freight), alias, origin, id };
 }
 
-/** Names a version in a suggested command. A shared version would be ambiguous. */
+/**
+ * Names a version in a suggested command. Uses the alias if other freight has the same
+ * version number, which would be ambiguous.
+ */
 export function versionArgument(freight: Freight): string {
   return freight.qualifier ? freight.alias : freightVersion(freight);
 }

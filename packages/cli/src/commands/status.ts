@@ -120,7 +120,7 @@ function details(stage: StageSummary): string {
   }
   const atRest = stage.external ? describeExternal(stage) : '';
   const { status, summary, action, causes } = explanation;
-  // This wait does not end by itself, so its action is shown from the start.
+  // Waiting does not resolve an `unproven` finding, so show its action at once.
   const advice = causes.at(0)?.finding === 'unproven' ? ` ${action}` : '';
   const next = status === 'Released' ? atRest : `${summary}${advice}`;
   const isExplained = causes.some(

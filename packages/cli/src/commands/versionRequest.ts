@@ -82,7 +82,8 @@ export async function versionRequest(
 function parseArtifacts(options: VersionOptions): ArtifactInput[] {
   return FORMS.flatMap(({ option, kind, pattern, example }) =>
     (options[option] ?? []).map(value => {
-      // Every reader of the pipeline can see the repository.
+      // The URL is stored with the version, where every reader of the pipeline would
+      // see the credentials.
       if (/https?:\/\/[^/]*@/i.test(value)) {
         throw new CliError(
           'usage',

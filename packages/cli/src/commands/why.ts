@@ -74,7 +74,8 @@ function format({
   const lead = needsAttention(first) && first !== main ? first : undefined;
   const advice = lead && adviceOf(lead);
   const next = main && adviceOf(main) === action ? optionsOf(main) : action;
-  // The summary says so if the promotion of its own version was aborted.
+  // If the promotion of this version was aborted, the summary already says so. That
+  // finding is therefore not listed again.
   const aborted = findings.find(
     it => it.kind === 'aborted' && it.freight.includes(decision?.freight ?? ''),
   );

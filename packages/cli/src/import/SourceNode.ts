@@ -189,7 +189,8 @@ export class SourceNode implements Location {
       const key = this.keys.at(-1);
       const subject =
         typeof key === 'string' ? `Field \`${key}\`` : 'This item';
-      // Stays unread, so that each stage that shares it is marked incomplete.
+      // The node stays unread, so it is reported again for each stage that shares it.
+      // That marks all of those stages as incomplete.
       this.findings.untranslated(this, `${subject} ${problem}`);
       return;
     }

@@ -49,7 +49,8 @@ function readsOutputsLater({ promotion, ...rest }: StageDocument): boolean {
 }
 
 function withoutStageName(steps: Steps, name: string): Steps {
-  // The first alternative skips expressions.
+  // The first alternative matches whole `${{ }}` expressions, so that the name is not
+  // replaced inside them.
   const word = new RegExp(
     `\\$\\{\\{.*?\\}\\}|(?<![\\w])${name}(?![\\w])`,
     'gs',

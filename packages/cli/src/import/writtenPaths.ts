@@ -94,7 +94,8 @@ function writesOf(steps: KnownStep[]) {
         }
         return contains(knownPart(file), folder) ? WHOLE_REPOSITORY : [];
       });
-      // A clone that is published unchanged needs more than read access.
+      // Pushing or tagging a clone needs write access even if no step changes a file,
+      // and a grant without paths is read-only.
       return (paths.length > 0 ? paths : [WHOLE_REPOSITORY]).map(path => ({
         url,
         path,
@@ -111,7 +112,8 @@ function filesWrittenBy({ uses, config }: KnownStep): string[] {
   try {
     return runner?.files?.(parsed).writes?.map(String) ?? [];
   } catch {
-    // An expression stands for a list or an object.
+    // `files` can throw if an unevaluated expression takes the place of a list or an
+    // object. The paths are then unknown.
     return [WHOLE_REPOSITORY];
   }
 }

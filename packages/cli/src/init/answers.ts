@@ -74,8 +74,9 @@ function findArtifact(stages: Stage[], artifact: Artifact, request: Request) {
 }
 
 /**
- * In a question about the image, reduces each proposal to `--image`. A proposal that
- * also settled another uncertainty would skip the question about it.
+ * When the question is which image to use, reduces each doubtful proposal to its
+ * `--image` option. With `--stage` options too, choosing the image would skip the next
+ * question, which is about the stages.
  */
 export function deferDoubts(proposals: Proposal[], request: Request): Answer[] {
   return proposals.map(proposal => {

@@ -74,7 +74,9 @@ export async function readAppSettings(
     .map(path => relative(io.cwd, path));
   return {
     environment,
-    // Only the first environment cannot take a file away from another one.
+    // Of several environments that own a file, the last one applies. If
+    // `pre-production` exists but is not first, extending it could take a file from an
+    // earlier environment, so use another name.
     earlierEnvironment:
       names.indexOf('pre-production') > 0 ? 'non-production' : 'pre-production',
     approvalPolicy: textAt(policy, 'name'),

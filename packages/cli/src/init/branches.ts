@@ -37,7 +37,9 @@ export async function otherBranches({ checkout, stages }: Draft) {
   const git = gitIn(checkout.root);
   const files = stages.flatMap(({ fields }) => fields.map(it => it.file));
   const refs = await git('branch', '--all', '--format=%(refname)');
-  // Other branches, such as `fix-prod-login`, are for work in progress.
+  // Without its environment word, the name must be empty, a usual prefix as in
+  // `env/prod`, or like that of a stage's branch. Other branches, such as
+  // `fix-prod-login`, are for work in progress.
   const own = stages.map(it => withoutEnvironment(it.branch));
   const forms = ['', 'env', 'deploy', 'release', ...own];
   const found = [];

@@ -82,7 +82,8 @@ export function withoutOverridden(all: Candidate[], { overlays }: Checkout) {
     overlayOf(outer)?.bases.includes(inner.field.path);
   const includes = (outer: Candidate, inner: Candidate) =>
     outer.rank === inner.rank && hasBase(outer, inner);
-  // A stage's folder can contain the base of other stages.
+  // Drop a base that is inside the folder of a stage's overlay if the overlays of other
+  // stages include it too. It is shared, although its path names one environment.
   const candidates = all.filter(
     base =>
       !all.some(

@@ -43,7 +43,8 @@ export async function checkedPipeline(request: Request, io: Io) {
     const problems = failed.map(it => `  ${it.name}: ${it.reason}\n`).join('');
     throw new Question(
       `The trial promotion failed, so nothing was written:\n${problems}Correct those files, or name others with --stage.`,
-      // Otherwise another stage would become production.
+      // Offer the stages that passed only if they still end in production. Otherwise,
+      // an earlier stage would become production by being last.
       rest.at(-1)?.isProduction ? [propose(rest)] : [],
     );
   }
@@ -58,7 +59,10 @@ export async function checkedPipeline(request: Request, io: Io) {
   return { document, draft, checks, leftOut, warnings };
 }
 
-/** Stops at a production on the branch of another environment. */
+/**
+ * Throws a `Question` if a production stage uses a branch that is named for another
+ * environment, such as `develop`.
+ */
 function assertProductionBranch(
   { stages }: Draft,
   others: { path: string }[],

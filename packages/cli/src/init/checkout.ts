@@ -84,7 +84,11 @@ export async function readCheckout(
   };
 }
 
-/** Argo CD names tags as it names branches. A shallow clone lacks them, so a version counts too. */
+/**
+ * Adds `refs/tags/` to a revision that is a tag, because Argo CD writes tags and
+ * branches alike. A shallow clone lacks the tags, so a name that ends in a version such
+ * as 1.2.3 also counts as one.
+ */
 function qualifyTag(revision: string, refs: string[]): string {
   const has = (kind: string) => refs.includes(`refs/${kind}/${revision}`);
   const isTag = has('tags') || /^(?!refs\/).*\d+\.\d+\.\d+$/.test(revision);

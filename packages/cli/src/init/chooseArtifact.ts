@@ -13,7 +13,10 @@ import { overlayAt } from './overlays';
 import { bearsName, hasKey, isNamedAfter, repositoryOf } from './placeNames';
 import { isAlias, nameOf } from './VersionField';
 
-/** An overlay also inherits the images of other bases, such as that of a backup job. */
+/**
+ * Whether an overlay only inherits the image from manifests that are not named after
+ * `name`, such as the base of a backup job.
+ */
 function isBorrowed(place: Place, name: string, { overlays }: Checkout) {
   const sources = overlayAt(place.path, overlays)
     ?.containers.filter(
@@ -31,7 +34,8 @@ function familyOf(place: Place, all: Place[], component: string): string {
   if (!place.repository || rank === undefined || rank !== rankAt(place)) {
     return name;
   }
-  // Beside `shop` in the same environment, `shop-test` is another image.
+  // Keep the full name if the same environment also has an image without the suffix:
+  // next to `shop`, `shop-test` is a different image.
   const stem = withoutEnvironment(name);
   const isTaken = all.some(it => nameOf(it) === stem && rankAt(it) === rank);
   return isTaken || !stem ? name : stem;
@@ -122,7 +126,8 @@ function hasWantedName(place: Place, { family, wanted }: Search): boolean {
 function findMatches(search: Search): Place[] {
   const { component, open, wanted } = search;
   const inOwn = findInOwnFiles(search);
-  // Beside acme/shop-api, another owner's image is a sidecar or a database.
+  // If an image such as acme/shop-api has the component's name, assume that images of
+  // owners other than acme are sidecars or databases.
   const ownerOf = ({ repository = '' }: Place) => posix.dirname(repository);
   const owners = inOwn
     .filter(it => it.repository && !it.chart && mentions(nameOf(it), component))

@@ -154,7 +154,11 @@ function toValidYaml(document: object): string {
   return text;
 }
 
-/** A file that the app does not list yet may be registered in either way. */
+/**
+ * Returns the location prefixes from which the catalog file may be registered. Unless
+ * the app already lists the file, that can be the backend's disk or the remote
+ * repository.
+ */
 async function guessLocations(file: string, app: AppSettings, io: Io) {
   const isListed = app.backend && !missingLocation(file, app, io);
   return [

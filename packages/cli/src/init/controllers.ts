@@ -120,7 +120,8 @@ function withoutUnrelatedPaths(
   manifests: Manifests,
   url: string,
 ): Controller[] {
-  // Another URL can be a former name, unless objects here use the present one too.
+  // A different URL may be a former name of this repository. Treat it as another
+  // repository only if some object here uses the current URL.
   const isUrlInUse = manifests.all.some(({ value }) =>
     [
       ['url'],
@@ -144,7 +145,10 @@ function withoutUnrelatedPaths(
   );
 }
 
-/** A mirror usually keeps the repository's name, and a variable can be any URL. */
+/**
+ * Whether `other` is a different repository. A URL with the same repository name may be
+ * a mirror, and one with a variable may resolve to `url`, so neither counts.
+ */
 function isUnrelated(other: string | undefined, url: string) {
   const name = (it: string) => posix.basename(it, '.git').toLowerCase();
   return other && !other.includes('{') && name(other) !== name(url);
@@ -177,7 +181,8 @@ function fluxSource(
   const path = joinPath(textAt(value, 'spec', 'path') ?? '');
   const sourceUrl = textAt(repository?.value, 'spec', 'url') ?? url;
   const isOwn = isSameRepository(sourceUrl, url);
-  // Another URL can be a mirror or a former name, but every repository has a root.
+  // A different URL may be a mirror or a former name of this repository, so its path is
+  // kept. The root path is the exception, because it would match any repository.
   const isForeign =
     /^(OCIRepository|Bucket)$/.test(textAt(source, 'kind') ?? '') ||
     (path === '.' && !isOwn);
@@ -206,7 +211,8 @@ function applicationPaths(application: Fields, url: string) {
   return {
     folders,
     remoteCharts: sources.flatMap(it => textAt(it, 'chart') ?? []),
-    // With `include`, it is usually the parent of other Applications.
+    // An Application with `directory.include` usually deploys only other Applications,
+    // and not the other manifests in its subfolders.
     isRecursive: option('recurse') === 'true' && !option('include'),
     overrides: ['', `-${nameIn(application)}`].flatMap(suffix =>
       folders.map(it => joinPath(it, `.argocd-source${suffix}.yaml`)),

@@ -62,7 +62,10 @@ function findTemplated(checkout: Checkout): Controller[] {
   return templated.get(checkout)!;
 }
 
-/** Whether a field fits an object with variables, or one in a Helm template. */
+/**
+ * Whether a controller may deploy the field, if the variables in its paths are read as
+ * wildcards. Includes the Applications in Helm templates.
+ */
 export function mayBeDeployed(field: VersionField, checkout: Checkout) {
   const { controllers, overlays } = checkout;
   const folders = [posix.dirname(field.file), ...overlays.map(it => it.folder)];
@@ -88,7 +91,8 @@ export function mayBeDeployed(field: VersionField, checkout: Checkout) {
 export function isPreview(field: VersionField, checkout: Checkout): boolean {
   const { previews, controllers } = checkout;
   const paths = [field.file, posix.dirname(field.file)];
-  // Other variables, such as the branch, would also match the paths of stages.
+  // Substitute only the pull request number. As a wildcard, a variable such as the
+  // branch would also match the paths of stages.
   const isInstance = (template: string, path: string) =>
     (path.match(/\d+/g) ?? ['0']).some(
       number => template.replace(PULL_REQUEST_NUMBER, number) === path,

@@ -45,7 +45,8 @@ export function addObjects(draft: Draft) {
         `${object.kind}s that name ${object.otherRepository} deploy this repository.`,
       );
     }
-    // Only a sync reaches beyond the object itself.
+    // A grant for this one object is enough, unless the stage syncs a Flux object: that
+    // also reconciles its sources and parents.
     if (
       object.kind === 'Application' ||
       !promoted.some(it => it.object === object)

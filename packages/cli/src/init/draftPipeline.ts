@@ -51,7 +51,8 @@ function notesAbout({ component, artifact, named, stages, checkout }: Draft) {
   const order = [...Map.groupBy(stages, it => `${it.rank}`).values()]
     .map(group => group.map(it => it.name).join(' and '))
     .join(', then ');
-  // Markers show which stages Flux writes, so the warning is for automation without any.
+  // If markers were found, the stages that Flux writes are already external. So warn of
+  // an ImageUpdateAutomation only if no stage has a marker.
   const hasAutomation =
     (!stages.some(isExternal) &&
       checkout.manifests.ofKind('ImageUpdateAutomation', 'fluxcd.io').length) ||

@@ -18,7 +18,10 @@ const tagsOf = (fields: Place[]) =>
 const isVersion = ({ tag = '' }: Place) =>
   !isPlaceholder(tag) && !/^(?![a-f]{7,}$)\D+$/.test(tag);
 
-/** Unrelated components can all be at 1.0.0. */
+/**
+ * Whether another image is unlikely to have the same tags by chance. A single short
+ * version does not count, because unrelated components can all be at 1.0.0.
+ */
 const isDistinctive = (fields: Place[]) =>
   tagsOf(fields).length > 1 || !/^v?[\d.]{1,8}$/.test(`${fields[0]?.tag}`);
 
@@ -34,7 +37,9 @@ export function editDoubts(stages: Stage[], all: Place[], request: Request) {
     it => !it.chart && !isAlias(it) && !isVersion(it),
   );
   const siblings = findSiblings(stages, all, request);
-  // Such an image is almost certainly released with the component.
+  // An image with the same version in the same path is almost certainly released with
+  // the component, if that version is distinctive or the image is named after the
+  // component.
   const isCoupled = (it: Place) =>
     written.some(own => own.path === it.path) &&
     (isDistinctive(written) || mentions(it.repository ?? '', component));
@@ -86,7 +91,8 @@ export function editDoubts(stages: Stage[], all: Place[], request: Request) {
   const variants = mixed
     .flatMap(it => [...byTag(it.fields).keys()])
     .map(index => withFields(fields => byTag(fields)[index] ?? fields));
-  // Only the component's image is copied to the registry of each stage.
+  // Offer to update the other images too only if each has one repository in all stages.
+  // A promotion copies only the component's image to the registry of each stage.
   const copies = [
     ...Map.groupBy(behind, it => `${it.repository} ${nameOf(it)}`).values(),
   ];

@@ -61,7 +61,8 @@ export function findStages(places: Place[], request: Request) {
   const all = proposeWithout([]);
   const suspects = all.flatMap(it => findSuspects(it, request).suspects);
   const firm = proposeWithout(suspects);
-  // Without a whole pipeline, the suspects are probably deployed from elsewhere.
+  // If the paths that are not in doubt form no pipeline up to production, the doubtful
+  // ones are probably stages that are deployed from elsewhere. Offer them too.
   const isEnough = firm.some(it => it.length > 1 && hasProduction(it));
   const alternatives = isEnough
     ? firm
@@ -135,7 +136,8 @@ function propose(
 /** Prefers the folders that are deployed, and then those with the component's name. */
 function preferred(candidates: Candidate[], component: string) {
   const deployed = candidates.filter(isDeployed);
-  // Beside dev/shop-staging, the environment of dev/shop-demo is unknown.
+  // If dev/shop-staging exists, `dev` names a cluster with several environments. It
+  // then says nothing about the environment of dev/shop-demo.
   const isInCluster = ({ field, rank, rest: [name = ''] = [] }: Candidate) =>
     name.startsWith(`${component}-`) &&
     candidates.some(

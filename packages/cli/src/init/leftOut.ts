@@ -150,7 +150,9 @@ export async function findLeftOut(places: Place[], draft: Draft) {
     .split('\0')
     .filter(file => file && !known.has(file))
     .map(path => ({ path, reason: 'mentions the image' }));
-  // An environment can set its version in a way that is not read.
+  // Also list the files that are named like a stage's file, but for another
+  // environment. They may set the version in a form that this command does not
+  // recognize.
   const forms = stages.map(it => withoutEnvironment(it.fields[0].file));
   const unread = manifests.files
     .filter(path => forms.includes(withoutEnvironment(path)))

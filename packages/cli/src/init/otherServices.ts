@@ -35,7 +35,9 @@ export function findOtherServices({ fields }: Stage, request: Request) {
   const controllers = own.flatMap(it => it.controllers);
   const isDeployedApart = (place: Place) =>
     place.controllers.some(it => !controllers.includes(it));
-  // If no file or object has the component's name, its folder is the boundary.
+  // An image that is not named after the component belongs to another service. The
+  // exception: no file or object has the component's name either, and the image is set
+  // in the same folder as the component's own.
   const isStoredApart = ({ repository, file }: Place) =>
     repository &&
     !mentions(lastSegment(repository), component) &&

@@ -128,7 +128,8 @@ function describe(
   const fields = [...names].flatMap((name): VersionField[] => {
     const entry = entryFor(name);
     const patches = containers.filter(({ repository }) => repository === name);
-    // A version that a patch sets stays there, so that git has it only once.
+    // If a patch sets the version, write to that patch. Adding an `images` entry would
+    // leave two versions in git.
     const [patch] = patches;
     const used = inputs.filter(({ repository }) => repository === name);
     const hasVersion = patch?.tag ?? (used.length === 1 && patch?.digest);

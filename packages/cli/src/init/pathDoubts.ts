@@ -137,7 +137,10 @@ export function findRivals(stages: Stage[], component: string): string[] {
     : [];
 }
 
-/** If all objects are for one environment, those of the others are probably elsewhere. */
+/**
+ * Whether the controllers in this repository name at most one environment. The
+ * controllers of the other environments are then probably declared elsewhere.
+ */
 function servesOneEnvironment({ component, checkout }: Request) {
   const ranks = checkout.controllers
     .flatMap(it => [it.name, it.manifest.file, ...it.folders, ...it.valueFiles])
@@ -149,7 +152,8 @@ function servesOneEnvironment({ component, checkout }: Request) {
 export function missingPaths(all: Place[], stages: Stage[], request: Request) {
   const { component, checkout } = request;
   const written = stages.flatMap(({ fields }) => fields.map(it => it.file));
-  // While production is missing, even a path without evidence may be it.
+  // If no stage is production yet, any place may be production, even one that is not
+  // known to set the component's version.
   const places = all.filter(
     it => !hasProduction(stages) || setsArtifact(it, stages, request),
   );
@@ -187,7 +191,8 @@ export function missingPaths(all: Place[], stages: Stage[], request: Request) {
       ),
     ),
   ];
-  // The paths of an ApplicationSet can be unknown.
+  // Whether the controllers show which paths are deployed. They do not if a stage has
+  // no controller, or if an ApplicationSet has unresolved placeholders in its paths.
   const isExplained =
     stages.every(isDeployed) &&
     !checkout.controllers.some(it => `${it.folders}`.includes('{{'));

@@ -54,7 +54,8 @@ export function addProduction(draft: Draft): void {
     },
   });
   addApproval(draft);
-  // An approval or a pull request can be days older than a failure in an earlier stage.
+  // A version can fail in an earlier stage days after it was approved or its pull
+  // request was opened, so also require that it has no upstream failure.
   needs.add({
     type: 'requirements',
     name: `${app.environment}-upstream`,
@@ -79,7 +80,10 @@ function describeOwnership(
   }
 }
 
-/** The policy applies to every pipeline, including those with wider grants. */
+/**
+ * Adds an approval policy for production, unless one exists or a pull request is the
+ * review. It applies to every pipeline, including those with wider grants.
+ */
 function addApproval(draft: Draft): void {
   const { app, approvers, pullRequest, force, needs, guesses } = draft;
   const { environment, approvalPolicy, managers = DEFAULT_APPROVERS } = app;

@@ -150,7 +150,8 @@ function toHeading(
 ) {
   const { label, options } = answer;
   const names = unique(options.stage.map(it => it.split('=')[0]));
-  // Only stages that are found, not named, become parallel.
+  // Stages that are given with `--stage` run in sequence, even if they have the same
+  // rank. Only detected stages become parallel.
   const peers = [
     ...Map.groupBy(
       names.filter(it => rankOf(wordsOf(it)) >= 0),

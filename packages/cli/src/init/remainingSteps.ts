@@ -14,7 +14,10 @@ interface Generated extends Draft {
   configuration: string;
 }
 
-/** Lists what the user must still do. Outside an app, little is known to be done. */
+/**
+ * Lists what the user must still do. Outside a Backstage app, the command cannot check
+ * what is already set up, so it lists more steps.
+ */
 export function remainingSteps(generated: Generated): string[] {
   const { report, stages } = generated;
   const { local } = generated.app;

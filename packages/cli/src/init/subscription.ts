@@ -40,7 +40,8 @@ export function subscription(draft: Draft) {
       ? { repository: `${repository.replace(/\/$/, '')}/${chart}` }
       : { repository, chart };
     const config = { ...source, ...best({}, PRERELEASES) };
-    // Hashes cannot be compared, but count as part of a pre-release.
+    // A commit hash in a version counts as part of its pre-release, but hashes have no
+    // meaningful order. Order such versions by build time.
     const hashed = tags.some(tag => HASHED.test(tag));
     const order = hashed ? ('BuildTime' as const) : undefined;
     return {

@@ -53,11 +53,12 @@ export function addDependencies(
 }
 
 /**
- * Yarn does not install peer dependencies. One that the workspace does not name
- * is whichever copy Yarn hoists, which can be the old one of another plugin.
+ * Lists the peer dependencies to add, because Yarn does not install them. A peer that
+ * the workspace does not list resolves to whichever copy Yarn hoists, which can be an
+ * old one that another plugin needs.
  *
- * Each gets a range that the app already has. Any other range would install the
- * newest Backstage, to which `yarn dedupe` then moves only a part of the app.
+ * Each gets a range that is already in the lockfile. Any other range would install the
+ * newest Backstage, and `yarn dedupe` would then upgrade only a part of the app.
  */
 function listMissingPeers(
   app: App,

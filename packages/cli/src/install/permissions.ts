@@ -37,8 +37,8 @@ const RBAC_PLUGINS = {
 export function setUpPermissions(app: App, backend: Workspace, roles?: Roles) {
   const has = (name: string) => isInBackend(app, backend, name);
   const rbac = Object.entries(RBAC_PLUGINS).find(([name]) => has(name));
-  // An app cannot run with permissions on and without the plugin, so it then
-  // gets the plugin from a package that is not in this repository.
+  // An app with permissions enabled cannot run without the permission plugin. If it is
+  // not found here, assume that a package outside this repository adds it.
   const hasPlugin =
     has(PERMISSION_PLUGIN) ||
     readDeployedConfigs(app).some(
@@ -63,7 +63,8 @@ export function setUpPermissions(app: App, backend: Workspace, roles?: Roles) {
       ...disabling,
     );
   }
-  // With permissions off, the roles take effect in an upgraded app too.
+  // With permissions off, Promotions applies its recommended policy. The configuration
+  // then needs the roles even if none were given, as in an upgrade.
   if (usesRoles && (roles || disabling.length > 0)) {
     writeRoles(app, roles ?? {});
   }

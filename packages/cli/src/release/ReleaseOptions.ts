@@ -13,7 +13,7 @@ export interface ReleaseOptions {
   wait?: boolean;
   request?: boolean;
   force?: boolean;
-  /** False only deploys an older version. */
+  /** If false, deploys an older version without marking the newer one as rolled back. */
   mark?: boolean;
   sourceHead?: boolean;
   reason?: string;
@@ -30,6 +30,7 @@ export function goalFields({ mode, force, mark }: ReleaseOptions): {
   if (mode === 'rollback') {
     return { rollback: true, ...unmarked };
   }
-  // A job that runs late must not replace a newer version, unless it says so.
+  // A CI job that runs late must not replace a newer version, unless it uses `--force`
+  // or `--no-mark`.
   return force || mark === false ? unmarked : { rollback: false };
 }

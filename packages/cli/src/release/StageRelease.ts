@@ -303,7 +303,10 @@ export class StageRelease {
     return { text: `${text} ${detail}`.trim() };
   }
 
-  /** CI jobs tolerate a newer version, but must fail if theirs was undone. */
+  /**
+   * Whether a rollback superseded the promotion. A CI job may tolerate that a newer
+   * version superseded its own, but must fail if a rollback did.
+   */
   async #yieldedToRollback(promotion: Promotion): Promise<boolean> {
     const id = supersededBy(promotion);
     return (
@@ -339,7 +342,8 @@ export class StageRelease {
     }
     const open = views.flatMap(it => it.decision.requirements).filter(isOpen);
     const abort = findAbortForRollback(stage);
-    // With the version, a late command cannot abort the rollback itself.
+    // The suggested `abort` command names the running version. If the user runs it
+    // late, it then cannot abort the rollback instead.
     const running = boardFreight(board).find(it => it.id === abort?.freight[0]);
     return [
       open.map(requirement => requirement.message).join(' ') || message,

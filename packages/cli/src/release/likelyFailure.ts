@@ -2,7 +2,10 @@ import { BoardStage } from '@promotions/backstage-plugin-promotions-common';
 import { findLikelyFailure } from '@promotions/backstage-plugin-promotions-common/internal';
 import { Session } from '../commands/session';
 
-/** A request that waits, such as for an approval, would otherwise show its failure only afterwards. */
+/**
+ * Warns if the promotion is likely to fail. Otherwise, a request that waits for an
+ * approval, for example, would reveal the problem only after that wait.
+ */
 export async function warnOfLikelyFailure(
   { client, pipeline, progress }: Session,
   stage: BoardStage,

@@ -24,8 +24,8 @@ export async function readStage(
   name: string,
   version: string,
 ): Promise<VersionInStage> {
-  // In this order, a decision never waits for something that the board shows
-  // as finished.
+  // Read the board first, so that the decision is at least as recent. It then never
+  // waits for something that the board shows as finished.
   const board = await client.getBoard(pipeline);
   const stage = findStage(board, name);
   const freight =

@@ -99,7 +99,8 @@ function chooseForOpenPromotion(
   const pending = stage.queue.find(({ id }) => id === promotionId);
   const open = [stage.promotion, pending].find(it => it?.id === promotionId);
   if (options.sourceHead && !open?.sourceHead) {
-    // Without an open promotion, only the deployment goes on, so the head needs new steps.
+    // If the promotion's steps have finished and only its deployment is in progress,
+    // `--source-head` needs a new promotion to run them again.
     return { kind: open ? 'resubmit' : 'create' };
   }
   if (open && differsInMarks(open, toGoal(goalFields(options)))) {
@@ -206,8 +207,9 @@ function readSettled(view: VersionInStage): ReleaseStep | undefined {
       return { kind: 'wait', text };
     case 'Released': {
       const entry = stage.current.find(it => it.freight === freight.id);
-      // The summary names the targets that lack the version. The steps run again
-      // only on request, or each rerun of a CI job would deploy while one is slow.
+      // The summary names the targets that lack the version. The steps run again only
+      // with `--force`. Otherwise, each rerun of a CI job would deploy again while a
+      // target is slow.
       const hasUnreached =
         !stage.external && listUnreachedTargets(stage.serving).length > 0;
       return {

@@ -28,7 +28,8 @@ export async function followTrain(
       return describe(train);
     }
     if (train.state === 'stopped' || !isTrainOpen(train)) {
-      // An undo goes on after a member that it could not roll back.
+      // An undo continues past a member that it could not roll back, so it can end as
+      // `released` with failed members.
       const hasFailed =
         train.undoOf && train.members.some(it => it.state === 'failed');
       if (train.state !== 'released' || hasFailed) {

@@ -2,7 +2,7 @@ import { listCommits, LocalRepository } from '../sources/commits';
 import { GitContext } from '../sources/config';
 import { readWriters } from './writers';
 
-/** Maximum number of commits that one poll reads to get past its own. */
+/** Maximum number of commits that one poll reads while skipping the pipeline's own commits. */
 const MAX_SCANNED_COMMITS = 1_000;
 
 type Commit = Awaited<ReturnType<typeof listCommits>>[number];

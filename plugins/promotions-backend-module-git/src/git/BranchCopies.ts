@@ -27,8 +27,10 @@ const copySchema = z.object({
 export type BranchCopy = z.infer<typeof copySchema> & { directory: string };
 
 /**
- * A copy is replaced only once a clone has fetched a part of its size on top of
- * it. Each replacement brings a full clone closer, which a small copy can afford.
+ * A copy is replaced only if the clone has fetched this fraction of the copy's size,
+ * clamped to `min` and `max` bytes. Each replacement adds files, and reaching
+ * `MAX_FILES` forces a full clone. That is cheap for a small copy, so its threshold is
+ * lower.
  */
 const MIN_NEW_BYTES = { fraction: 1 / 8, min: 8 * 1024, max: 256 * 1024 };
 

@@ -9,7 +9,10 @@ import { WorkRepository } from './WorkRepository';
 /** Per repository. Matches the default number of concurrent promotions. */
 const MAX_SPARES = 4;
 
-/** About 100 files. Fewer are checked out faster than they are verified. */
+/**
+ * The index size of about 100 files. For a smaller clone, a new checkout is faster than
+ * verifying a spare.
+ */
 const MIN_INDEX_BYTES = 8 * 1024;
 
 /**

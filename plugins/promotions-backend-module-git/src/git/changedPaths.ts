@@ -76,7 +76,8 @@ export async function assertMayPush(
       access.refusal({ branch: cloned, inherited }) === undefined);
   throwIfDenied(access.refusal({ branch: ref, paths }));
   if (isUnguarded && access.refusal({ branch: ref, inherited }) !== undefined) {
-    // No guard has checked the cloned commit, so all of its files are new here.
+    // The new ref has rules that the cloned commit was never checked against, so check
+    // all of its files, and not only the changed ones.
     const all = await list('ls-tree', '-r', '--name-only', '-z', tip);
     throwIfDenied(access.refusal({ branch: ref, paths: all, inherited }));
   }
@@ -182,7 +183,8 @@ export function pathsOfMerge(
       call,
     );
     const paths: string[][] = [];
-    // A head can revert what only one of several merge bases has.
+    // Compare with every merge base. The head may revert a change that only one of them
+    // has, which a diff from another base would not show.
     for (const base of bases.length > 0 ? bases : [TARGET]) {
       paths.push(await listPaths(['diff', ...NAMES, base, HEAD, '--'], call));
     }

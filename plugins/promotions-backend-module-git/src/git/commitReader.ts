@@ -74,8 +74,9 @@ export async function catFile(
   if (names.length === 0) {
     return [];
   }
-  // The sizes in the output count bytes, not characters. Git's answer for an
-  // object that cannot exist separates the files instead.
+  // The output cannot be split by its sizes, which count bytes instead of characters.
+  // So request a nonexistent object after each name, and split at git's "missing"
+  // lines.
   const separator = randomUUID();
   const args = ['cat-file', mode, '--follow-symlinks', '--buffer'];
   const { stdout } = await git(args, {

@@ -11,7 +11,10 @@ import { GitCall, gitOutput } from './Git';
 const OWNER = { promotion: 'Promotion', task: 'Promotion-Task' } as const;
 const STEP = 'Promotion-Step';
 const FREIGHT = 'Promotion-Freight';
-/** Name the pipeline of a commit that follows `git-clear`, or of any other. */
+/**
+ * Trailers that name the pipeline: `RENDERER` in a commit that follows `git-clear`, and
+ * `WRITER` in any other.
+ */
 const RENDERER = 'Promotion-Rendered-By';
 const WRITER = 'Promotion-Written-By';
 

@@ -85,7 +85,8 @@ async function checkUpdate(
     !oldBase ||
     !newBase ||
     oldBase === expected ||
-    // From an older base, a merge would restore what the target has reverted.
+    // The new base must descend from the old one. From an older base, a merge would
+    // restore what the target branch has reverted.
     (await soleMergeBase(oldBase, newBase, call)) !== oldBase ||
     !(await hasSameChanges(
       access,
@@ -142,7 +143,11 @@ async function hasSameChanges(
   return true;
 }
 
-/** After the merge, the target branch contains the head, whatever it added. */
+/**
+ * Returns the revision of the target branch before the pull request was merged. After
+ * the merge, the branch contains the head, so a comparison with it would hide any
+ * change.
+ */
 async function targetBeforeMerge(
   { head, mergeCommit }: Request,
   expected: string,

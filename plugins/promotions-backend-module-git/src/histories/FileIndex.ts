@@ -82,7 +82,8 @@ export class FileIndex {
       const [, hash, digits] = BLOB.exec(lines[index]) ?? [];
       const size = Number(digits);
       const cached = hash ? blobs.get(hash) : undefined;
-      // Commits share the cached string, where a new one would retain the output.
+      // Prefer the cached hash string. A new one is a slice of git's output, and would
+      // keep all of that output in memory.
       hashes.set(path, cached?.hash ?? hash ?? null);
       if (cached) {
         files.set(hash, cached);
@@ -93,7 +94,8 @@ export class FileIndex {
     });
     for (const file of await readObjects([...missing], call)) {
       if (file) {
-        // A slice would retain the whole output.
+        // The strings are slices of git's output. Copy them, so that the cache does not
+        // keep all of that output in memory.
         const copy = structuredClone(file);
         blobs.set(copy.hash, copy, copy.text.length);
         files.set(file.hash, file);

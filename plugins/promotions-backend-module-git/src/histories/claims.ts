@@ -6,7 +6,10 @@ import { findOpener, readWriters } from '../filters/writers';
 import { Forges } from '../forges/Forges';
 import { GitCall } from '../git/Git';
 
-/** A squash can drop the trailers, so the pull request is the fallback. */
+/**
+ * Returns the promotions or tasks that claim to have written a commit. A squash can
+ * drop the trailers, so the marker in the pull request is the fallback.
+ */
 export async function readClaimedWriters(
   forges: Forges,
   query: BranchQuery,

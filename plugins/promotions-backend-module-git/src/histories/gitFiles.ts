@@ -102,7 +102,8 @@ export function createGitFiles(
         read({
           ...reader,
           read(commits, paths) {
-            // Reports will need the files that observations read.
+            // Track the paths, so that `sharedReader` prefetches these files when a
+            // target reports a commit.
             index.track(paths);
             return reader.read(commits, paths);
           },
@@ -113,7 +114,8 @@ export function createGitFiles(
       const { outbound, repository, branch, signal } = query;
       const index = new FileIndex(branchKey(query));
       const logIndex = new LogIndex(branchKey(query));
-      // `has` may answer from memory, although the copy was evicted since.
+      // `has` may answer from memory after the copy was evicted from disk. Remember
+      // those commits, so that `open` can fetch them again before it reads the copy.
       const confirmed = new Set<string>();
       const open = <T>(read: (reader: HistoryReader) => Promise<T>) =>
         openCopy(query, async reader => {
@@ -134,7 +136,8 @@ export function createGitFiles(
       const filesAt = async (commit: string, paths: string[]) => {
         index.track(paths);
         const find = () => index.find(commit, paths);
-        // The first caller loads what those that wait for the lock need.
+        // The first caller loads the files of all tracked paths, so those that wait for
+        // the lock usually find theirs in the cache.
         const findOrLoad = async () => find() ?? load(commit, paths);
         return find() ?? cache.folder.withLock(index.key, findOrLoad, signal);
       };

@@ -174,7 +174,8 @@ async function findUndone(
     .split('\n')
     .map(it => it.split(' '));
   const trees = new Map(rows.map(([hash, tree]) => [hash, tree]));
-  // Without a tip, the server does not assume that known commits have trees.
+  // The negotiation tip matches no ref, so git reports no local commits. Otherwise, the
+  // server would assume that we have the trees of those commits, and omit them.
   const options = ['--filter=blob:none', '--negotiation-tip=refs/none/*'];
   const specs = [...new Set(trees.values())];
   await fetchRefs(call.access, { specs, options, remote: 'origin' }, call);

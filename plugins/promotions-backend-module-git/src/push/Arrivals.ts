@@ -1,7 +1,10 @@
 import { Cache } from '@promotions/backstage-plugin-promotions-node/internal';
 import { setTimeout as sleep } from 'node:timers/promises';
 
-/** A clone that has not reached its push by then waits for something else. */
+/**
+ * How long a clone is expected to push. One that takes longer is waiting for something
+ * else, so other pushes stop waiting for it.
+ */
 const MAX_AGE_MS = 5_000;
 const MAX_WAIT_MS = 1_000;
 const POLL_INTERVAL_MS = 10;

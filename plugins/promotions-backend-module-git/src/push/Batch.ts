@@ -119,8 +119,8 @@ export class Batch {
       { base, tip: this.remote },
       this.#call,
     );
-    // A commit that an earlier attempt pushed changed its own paths, so it is
-    // never pushed twice.
+    // The member's own paths count as used. If an earlier attempt already pushed its
+    // commits, those paths have changed on the branch, so they are not pushed twice.
     const { path } = context.config;
     return (
       onBranch !== undefined &&

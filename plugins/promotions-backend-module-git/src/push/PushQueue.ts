@@ -138,7 +138,8 @@ export class PushQueue {
       if (followers.length === 0 || leader.context.signal.aborted) {
         throw error;
       }
-      // Any member may be the cause, so each gets its own answer.
+      // Any member may have caused the failure, so each one retries with a push of its
+      // own.
       [leader, ...pushes()].forEach(push => this.#isolated.add(push));
       return { kind: 'isolated' };
     } finally {
@@ -146,7 +147,10 @@ export class PushQueue {
     }
   }
 
-  /** The server must authorize each commit as it would its own push. */
+  /**
+   * Whether two steps may share a push. They need the same credentials, so that the
+   * server authorizes each commit as it would in a separate push.
+   */
   #canShare(leader: Push, other: Push): boolean {
     return (
       [leader, other].every(

@@ -14,8 +14,8 @@ const MAX_IMMEDIATE_RERUNS = 3;
 /**
  * Returns the result of the step, and moves the clone to what was published.
  *
- * @param attempts - those before the one that had this outcome
- * @param beforeRerun - those before the steps were rerun, if they were
+ * @param attempts - number of attempts before the one that had this outcome
+ * @param beforeRerun - number of attempts before the steps were rerun, if they were
  */
 export async function stepResultOf(
   push: Push,

@@ -24,7 +24,8 @@ export async function transplant(
   if (first < 0) {
     return commits;
   }
-  // The others build on the real trees of the commits that are already in place.
+  // The commits before `first` already have the right parents, and stay unchanged. The
+  // rest are recreated on top of them.
   const created = commits.slice(0, first);
   const moved = commits.slice(first);
   const tip = () => created.at(-1)?.hash ?? onto;

@@ -223,10 +223,12 @@ async function mergePacks(cwd: string, detail: Detail | 'files') {
   if (files.filter(name => name.endsWith('.pack')).length <= MAX_PACKS) {
     return;
   }
-  // No ref leads to a commit that was fetched by hash. A partial clone keeps it anyway.
+  // A commit that was fetched by hash has no ref, so a repack would drop it. Only the
+  // `files` repository needs the flag, because partial clones keep such commits anyway.
   const keep = detail === 'files' ? ['--keep-unreachable'] : [];
   const args = ['repack', '-adq', '--no-write-bitmap-index', ...keep];
-  // The caller's signal would discard a healthy repository on any abort.
+  // Do not use the caller's signal: an abort would fail the repack, and discard a
+  // healthy repository.
   const signal = AbortSignal.timeout(REPACK_TIMEOUT_MS);
   await git(args, { cwd, signal }).catch(() => discard(cwd));
 }

@@ -9,7 +9,10 @@ export const historySchema = z.object({
   scope: z.string(),
   head: z.string().regex(/^[0-9a-f]{40,64}$/),
   length: z.number(),
-  /** Keeps scopes distinct if the branch is reset to where one began. */
+  /**
+   * Number of history rewrites. It keeps scopes distinct if the branch is reset to the
+   * commit at which an earlier scope began.
+   */
   rewrites: z.number().default(0),
 });
 

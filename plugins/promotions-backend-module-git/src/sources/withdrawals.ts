@@ -3,7 +3,10 @@ import { gitOutput } from '../git/Git';
 import { LocalRepository } from './commits';
 import { GitContext, knownCommits } from './config';
 
-/** Keeps git's output within its limit. A longer history proves no absence. */
+/**
+ * Maximum number of commits to list, which keeps git's output within its limit. If a
+ * list is cut off, a commit that it lacks may still be on the branch.
+ */
 const MAX_COMMITS = 500_000;
 
 type Withdrawals = Required<Pick<Discovery, 'withdrawn' | 'restored'>>;

@@ -160,7 +160,7 @@ async function withHistory<T>(
 /**
  * Protects the files that no promotion wrote, if the clone changes the default branch.
  *
- * @returns the files that a rollback keeps, because nothing may stop it
+ * @returns the files to keep in a rollback, which this check must not block
  * @throws TerminalError in any other promotion
  */
 async function selectProtected(

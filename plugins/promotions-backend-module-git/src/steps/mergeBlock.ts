@@ -13,7 +13,10 @@ export const NOTICE_LENGTH = 400;
 
 const NOTICE = '> **Do not merge.** ';
 const NOTICE_LINE = /^> \*\*Do not merge\.\*\* .*\s*/m;
-/** `draft` if Promotions has also set the draft. */
+/**
+ * The hidden marker of a blocked pull request. Its value is `draft` if Promotions also
+ * converted the pull request to a draft, and must therefore undo that.
+ */
 const MARKER_LINE = /^<!-- Promotion-Blocked: (draft|notice) -->\s*/m;
 
 type Context = StepContext<unknown> & PushContext;
@@ -37,7 +40,8 @@ export async function applyMergeBlock(
     ? {
         status: 'Running' as const,
         message: `Pull request #${request.number} must not be merged yet. ${cause}`,
-        // Without `queued`, because `setDraft` removes it from a merge queue.
+        // The output omits `queued`, because `setDraft` removes the pull request from a
+        // merge queue.
         output: {
           ...outputOf(request),
           blockedBy: blockers.map(it => it.gate),

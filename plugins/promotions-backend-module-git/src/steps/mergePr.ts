@@ -153,7 +153,8 @@ async function poll(
   await assertMergesApprovedVersion(access, request, context);
   const blocked = await applyMergeBlock(forge, context, request, intervalMs);
   if (blocked) {
-    // The conflict can be resolved before the block ends.
+    // Report a conflict during the block too, so that a user can resolve it before the
+    // block ends.
     const { conditions } =
       request.conflict === 'confirmed'
         ? conflictResult(request, context)
@@ -173,7 +174,8 @@ async function poll(
   }
   const { targetBranch: branch } = request;
   const lease = await leaseBranch(context, { url: access.url, branch });
-  // A block can begin during the seconds of that wait. The next attempt reports it.
+  // Check again, because a freeze can begin or a window can close while the step waits
+  // for the lease. The next attempt reports the block.
   const isBlocked =
     !lease ||
     (await isMergeBlocked(context).catch(async error => {
@@ -231,7 +233,9 @@ async function poll(
     ],
     waitingFor: unattended ? undefined : 'person',
     retryAfterMs: retryAfterMs ?? intervalMs,
-    // The provider has waited for the forge's check, but may not test it.
+    // Report a suspected conflict too. The provider has already waited for the forge's
+    // mergeability check, but is not allowed to confirm the conflict by updating the
+    // branch.
     ...(!unattended &&
       request.conflict === 'suspected' &&
       conflictResult(request, context)),
@@ -357,7 +361,8 @@ async function updateBranch(
     }
     throw error;
   }
-  // If the last update had no effect, it may never have one.
+  // If an update of this head was already requested and had no effect, it may never
+  // have one. The step then waits for a user, and polls at the normal interval.
   return context.lastOutput?.updating === head
     ? { state: 'waiting', message: behind.message, updating: head }
     : {

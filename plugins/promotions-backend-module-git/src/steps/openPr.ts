@@ -205,7 +205,8 @@ export function createOpenPrRunner(forges: Forges) {
 
 function withSourceBranch(context: StepContext<Input>): StepContext<Config> {
   const { sourceBranch = generatedBranch(context) } = context.config;
-  // A copy would read `workDir`, which counts as access to its secrets.
+  // Inherit from the context instead of spreading it. A spread would call the `workDir`
+  // getter, which counts as access to the secrets in that directory.
   return Object.create(context, {
     config: { value: { ...context.config, sourceBranch } },
   });
@@ -285,7 +286,8 @@ async function findRequest(
   await assertMergesApprovedVersion(call.repository, context.config, context);
   // An earlier promotion used the same branch, which now contains this version.
   const { title, body } = await newRequest(forge, context);
-  // The new body has no marker, so a draft that a block has set would remain.
+  // Remove the mark of a merge block first. The new body lacks that marker, so a pull
+  // request that the block made a draft would otherwise stay one.
   await updateMark(forge, context, existing);
   return provider.edit(call, { number: existing.number, title, body });
 }

@@ -37,7 +37,7 @@ export async function findEmptyProposal(
   });
   const [head, revision] = refs.map(ref => found.get(ref));
   if (!revision || sourceBranch === targetBranch) {
-    // The forge explains what is wrong.
+    // Let the step try to open the pull request, so that the forge reports the error.
     return undefined;
   }
   // An earlier attempt may have deleted the empty branch.

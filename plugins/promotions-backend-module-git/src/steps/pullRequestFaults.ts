@@ -38,7 +38,8 @@ export async function surviveForgeFaults<T extends Record<string, unknown>>(
     if (!isTerminal(error) && options.exists()) {
       return { status: 'Running', message, retryAfterMs: options.intervalMs };
     }
-    // Opening takes several requests, and each of them can fail.
+    // Wait out an outage instead of counting errors: opening a pull request takes
+    // several requests, and each of them can fail.
     if (
       isForgeOutage(error) &&
       ageOf(context) < MAX_OUTAGE_MS &&
@@ -51,7 +52,8 @@ export async function surviveForgeFaults<T extends Record<string, unknown>>(
       forgeStatusOf(error) === 401 ||
       (isAccessDenied(error) && (options.exists() || ageOf(context) < GRACE_MS))
     ) {
-      // Without its terminal cause, the error counts towards the threshold.
+      // Rethrow it as a non-terminal error, so that the step is retried until it
+      // reaches its error threshold.
       throw new Error(message);
     }
     throw error;

@@ -34,7 +34,8 @@ export async function finishRequest(
       ? `Pull request #${number} was merged with other changes to branch "${request.targetBranch}", which now differs from the rendered files. Retry to render them again.`
       : message,
     conditions: [conditionOf(request, context, message)],
-    // A mixed merge has changed the branch too.
+    // A merge that was mixed with other changes fails the step, but has still changed
+    // the branch.
     ...(isMerged && { left: mergedRevisions(request, access.url) }),
   };
   return isMerged && !isMixed

@@ -36,7 +36,8 @@ export async function assertTargetUnchanged(
   const [tip = base] = await readHeads(access, [targetBranch], signal);
   if (
     (await haveSameFiles(access, [base, tip], paths, signal)) ||
-    // It was merged after its state was read.
+    // The pull request itself changed the branch: it was merged after its state was
+    // read.
     (await haveSameFiles(access, [head, tip], paths, signal))
   ) {
     return;

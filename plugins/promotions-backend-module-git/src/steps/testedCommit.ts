@@ -91,8 +91,9 @@ async function findTestedCommit(context: Context, access: Access) {
   }
   const own = promotion?.rollback && (await context.earlierOutput?.());
   const same = own ? [] : await listClonesOfSource(context, access);
-  // The first stage that renders a source takes its head. After that, the newest
-  // commit counts, so that promoting again keeps a fix that was made with the head.
+  // If no upstream stage has cloned this source, return nothing, so that the head is
+  // used. Otherwise, take the newest recorded commit, so that promoting again keeps a
+  // fix that was deployed with `--source-head`.
   const output =
     own ?? (same.some(it => it.isUpstream) ? same[0].output : undefined);
   if (!output && promotion?.rollback) {

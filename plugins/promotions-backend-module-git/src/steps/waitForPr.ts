@@ -88,7 +88,8 @@ export function createWaitForPrRunner(forges: Forges) {
               request,
               context,
             );
-            // A merge by a person can be noticed much later.
+            // Output the time of the merge, because the step may notice a user's merge
+            // much later.
             const mergedAt = new Date(request.mergedAt ?? NaN).toJSON();
             return request.state === 'merged' && mergedAt
               ? { ...ended, output: { ...ended.output, mergedAt } }
@@ -121,7 +122,8 @@ export function createWaitForPrRunner(forges: Forges) {
           return {
             ...result,
             output: { ...result.output, ...(conflictAt && { conflictAt }) },
-            // A block pauses the clocks, but does not hide a conflict.
+            // While a merge block applies, its result is returned, which pauses the
+            // deadlines. A conflict is still reported in the condition.
             conditions: conflict?.conditions ?? result.conditions,
             retryAfterMs:
               untilConflict > 0 ? Math.min(interval, untilConflict) : interval,

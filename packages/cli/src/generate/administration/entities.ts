@@ -2,7 +2,10 @@ import { CliError } from '../../exitCodes';
 
 export const LOCATION = 'metadata.annotations.backstage.io/managed-by-location';
 
-/** Only administrators can put a catalog file on the backend's disk. */
+/**
+ * The prefix of catalog locations on the backend's disk. A filter can trust these,
+ * because only administrators can put a file there.
+ */
 export const ON_DISK = 'file:';
 
 export interface Entity {

@@ -51,8 +51,9 @@ export function mergeConfiguration(
 }
 
 /**
- * Returns the offsets of the key `promotions`, so that the rest of an app's file
- * keeps its formatting. If the key needs the rest, returns those of the whole text.
+ * Returns the offsets of the key `promotions`, so that the rest of an app's file keeps
+ * its formatting. Returns those of the whole text if the key is missing or cannot be
+ * edited alone, for example because it contains a YAML alias.
  */
 function findSection({ contents }: Document.Parsed, text: string) {
   const pairs =
@@ -107,8 +108,10 @@ function merge(
 }
 
 /**
- * Of the environments that own a resource, the last one applies. So a new one
- * goes as early as it can, but production goes after all that precede it.
+ * If several environments own a resource, the last one in the list applies. A new
+ * environment is inserted as early as its order in `source` allows, so that it takes no
+ * resource from an existing one. A new production environment goes before the first
+ * existing production environment, or else at the end.
  */
 function mergeEnvironments(
   target: YAMLSeq,

@@ -51,7 +51,9 @@ export function translateImageSelection(image: SourceNode) {
   }
   return {
     constraint: readConstraint(constraint, regex),
-    // Only without `regex` do tags have to be full versions.
+    // By default only full versions such as 1.2.3 match, but a `regex` lifts that rule.
+    // So a lenient subscription needs a `regex`, and a strict one that has a `regex`
+    // may need `allow`.
     regex: regex ?? (isStrict ? undefined : String.raw`v?\d.*`),
     allow:
       regex && isStrict && !requiresFullVersion(regex) ? ['*.*.*'] : undefined,

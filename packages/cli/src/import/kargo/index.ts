@@ -210,7 +210,8 @@ function reportUnused(resources: Resource[]): void {
   for (const resource of resources) {
     const { kind, node } = resource;
     if (isAnalysis(resource)) {
-      // Argo Rollouts uses them too.
+      // An unused analysis template is not reported, because it may be for Argo
+      // Rollouts.
       node.ignore();
     } else if (resource.group !== KARGO_GROUP) {
       continue;

@@ -42,7 +42,8 @@ export function translateStage(
     project,
     resource,
     stage,
-    // A stage whose requests are all reported keeps its steps.
+    // If none of the stage's freight requests could be translated, offer all
+    // subscriptions, so that its steps can still be translated.
     subscriptions: project.subscriptions.filter(
       ({ warehouse }) =>
         requests.length === 0 ||

@@ -1,4 +1,7 @@
-/** For `reportUnread`. Translators read or report every field of Kargo's API. */
+/**
+ * The message for `reportUnread`. Translators read or report every field of Kargo's
+ * API, so Kargo does not know an unread field either.
+ */
 export const UNKNOWN_FIELD = 'is unknown, also to Kargo. Correct or remove it.';
 
 /** Kargo's own steps and kinds that are not imported. */

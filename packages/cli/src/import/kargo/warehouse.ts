@@ -108,8 +108,9 @@ function translateSubscription(
   const defaultKey =
     chart ??
     defaultArtifactName({ kind: kind === 'git' ? 'commit' : kind, repository });
-  // The commit that an image or chart was built from has its key too. Only
-  // within one origin does a git subscription take precedence over it.
+  // The source commit of an image or chart appears in `freight.commits` under the key
+  // of that artifact. A git subscription with the same key takes precedence only within
+  // one origin, so keys must differ between origins whatever their kind.
   const isTaken = (key: string) =>
     project.subscriptions.some(
       other =>

@@ -85,7 +85,10 @@ function translatePipeline(
   };
 }
 
-/** Without a namespace in the file, a marker can name any namespace. */
+/**
+ * Selects the markers of one environment. If the Pipeline's manifest has no namespace,
+ * markers with any namespace match.
+ */
 function markersOf(pipeline: Resource, environment: string, all: Marker[]) {
   const { namespace, name } = pipeline;
   const suffix = `:${name}:${environment}`;

@@ -64,7 +64,8 @@ export class Renderer {
       }
       return { documents, omitted };
     } catch (error) {
-      // The advice is for the `kustomize-build` step.
+      // Omit the advice in the error's message, which applies only to the
+      // `kustomize-build` step.
       const problem =
         error instanceof KustomizationError
           ? error.problem

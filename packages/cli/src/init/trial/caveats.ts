@@ -15,7 +15,8 @@ export function caveats(stage: PipelineStage, { manifests }: Checkout) {
   const override = manifests.inputs.find(
     it => prefixes.some(p => it.file.startsWith(p)) && /image/i.test(it.text),
   );
-  // The overrides of an Application with a known name are version fields.
+  // If the Application's name has no placeholder, its `.argocd-source` files were
+  // already searched for version fields, so they need no caveat.
   const isKnown = controllers.some(it => it.overrides && !/\{/.test(it.name));
   return [
     override &&

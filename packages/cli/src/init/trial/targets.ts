@@ -19,7 +19,7 @@ export interface RenderTarget {
   release?: HelmInputs;
 }
 
-/** Returns what shows the effect of a stage's edit. */
+/** Returns the overlays, Helm releases or files to render in order to check a stage's edit. */
 export function targetsOf(stage: Stage, checkout: Checkout) {
   const targets = stage.fields.flatMap(it => innermost(it, stage, checkout));
   return [

@@ -82,7 +82,8 @@ export function judge(
   const isNew = ({ tag, digest }: (typeof images)[number]) =>
     digest ? digest === TRIAL.digest : tag === TRIAL.tag;
   const others = changed.filter(it => !isOwn(it));
-  // shop-migrations and shop/worker can belong to shop, or to another component.
+  // Images such as shop-migrations and shop/worker may belong to the component shop.
+  // Only an image whose name does not mention the component counts as foreign.
   const foreign = others.find(
     it => !mentions(it.repository.split('/').slice(-2).join('/'), component),
   );

@@ -30,7 +30,8 @@ export function entityPageParts(sources: Source[], folder: string): Part[] {
   return [
     {
       imports: ['EntityPromotionsContent'],
-      // Apps use the layout of unknown component types for unknown kinds too.
+      // The tab checks the kind, because apps use their default component layout for
+      // entities of unknown kinds too.
       jsx: `<${TAB}
   path="/promotions"
   title="Promotions"
@@ -79,7 +80,8 @@ function findComponentLayouts(sources: Source[]) {
     ),
   );
   const layouts = reached.filter(isLayout);
-  // The content of a tab has cases too. Each other case chooses a layout.
+  // Ignore the switch cases inside a tab's content. Every other case selects a layout,
+  // so the result is complete only if each of them leads to one.
   const inTabs = new Set(reach(layouts).map(({ node }) => node));
   const isComplete =
     layouts.length > 0 &&

@@ -25,7 +25,9 @@ export function addToFrontend(app: App, frontend: Workspace): Insertion[] {
         [NEW_SYSTEM, OLD_SYSTEM].some(it => findApps(sources, it).length > 0),
       ) ?? frontend;
   const insertions = planFrontend(app, owner);
-  // The user may have removed a part on purpose, and other repositories may use a library.
+  // Edit only a frontend package that does not use the plugin yet, and otherwise list
+  // the edits as a manual step. The user may have removed a part on purpose, and if the
+  // app is in a library package, other repositories may use it.
   const isInstalled = owner.imports(LEGACY) || owner.imports(FRONTEND);
   if (insertions.length === 0 || (owner === frontend && !isInstalled)) {
     return insertions;
@@ -77,7 +79,7 @@ function pagePart(sources: Source[], folder: string): Part {
   const isTaken = findElements(sources, 'Route').some(
     route => attributeOf(route, 'path') === '/promotions',
   );
-  // Links and the sidebar entry follow the route.
+  // Any path works, because links and the sidebar entry resolve it from the route.
   const path = isTaken ? '/release-promotions' : '/promotions';
   return {
     imports: ['PromotionsPage'],

@@ -33,8 +33,8 @@ const FUNCTIONS: Scope['functions'] = {
 };
 
 /**
- * Combines the conditions of a metric into a `successExpression`. With a
- * `failureExpression` too, the step would poll while neither is true.
+ * Combines the success and failure conditions of a metric into one `successExpression`.
+ * A separate `failureExpression` would make the step poll while neither is true.
  *
  * @param options - `preconditions` apply only if the metric has a condition
  */
@@ -58,7 +58,8 @@ export function successExpression(
       insertions,
     ),
   );
-  // Without both conditions, no measurement is inconclusive.
+  // A measurement can be inconclusive only if the metric has both conditions, so the
+  // limit has no effect otherwise.
   metric.get('inconclusiveLimit').ignore();
   if (success && failure) {
     metric

@@ -60,7 +60,8 @@ export function assertPromotedFreight(name: Value): void {
 function promotionContext({ project, resource, stage }: StageContext): Value {
   const origin = textPath('freight', 'origin');
   const origins = [...project.originNames];
-  // Names that had to change are still needed for paths and Applications.
+  // If the import renamed an origin, map it back to the Warehouse's name, which paths
+  // and the names of Applications still use.
   const warehouse: Value = origins.every(([from, to]) => from === to)
     ? origin
     : {

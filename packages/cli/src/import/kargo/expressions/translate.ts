@@ -124,7 +124,10 @@ function unknown(name: string): never {
   throw new Untranslatable(`\`${name}\` has no equivalent.`);
 }
 
-/** Lets an expression drop a branch that never applies to this stage. */
+/**
+ * Returns the full translation, or `reduced` if it is untranslatable. `reduced` omits a
+ * branch that is known never to be evaluated in this stage.
+ */
 function orElse(full: () => Value, reduced: Value): Value {
   try {
     return full();

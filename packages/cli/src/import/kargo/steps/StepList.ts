@@ -45,7 +45,8 @@ export class StepList {
         .replace(/[^\w-]+/g, '-')
         .slice(0, MAX_ID_LENGTH)
         .replace(/^[^a-z]+|[-_]+$/gi, '') || 'step';
-    // A bundle's own ids hide those of the caller, and `step-1` is a default.
+    // Avoid the caller's ids, because an equal id in the bundle would hide them. Also
+    // avoid `step-1` and so on, which are the default ids of steps.
     const taken = [...this.ids.values(), ...(this.outer?.ids.values() ?? [])];
     let id = this.ids.get(step) ?? base.replace(/^step-(?=\d+$)/, 'step');
     for (let count = 2; !this.ids.has(step); count++) {

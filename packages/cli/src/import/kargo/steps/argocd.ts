@@ -145,7 +145,8 @@ function updateApplication(app: Config, context: StepContext): Draft {
     .items()
     .map(source => readSource(source, context));
   const updates = unlessEmpty(sources.flatMap(({ update }) => update ?? []));
-  // A step checks one revision. A source that it pins needs the check least.
+  // The step can check the revision of only one source. Prefer a source that the step
+  // does not pin to its revision, because a pinned one needs the check least.
   const [checked, ...unchecked] = sources
     .filter(({ revision }) => revision)
     .sort((a, b) => Number(a.isPinned) - Number(b.isPinned));
@@ -175,7 +176,8 @@ function updateApplication(app: Config, context: StepContext): Draft {
     with: {
       ...selected,
       sources: updates,
-      // The default expects every push, but only one may be for this Application.
+      // By default, the step expects the Application to sync every pushed commit. With
+      // several pushes, some may be for other Applications, so disable the check.
       revision:
         checked?.revision ?? (context.state.pushes > 1 ? false : undefined),
     },

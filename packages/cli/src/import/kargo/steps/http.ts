@@ -40,7 +40,10 @@ function content(field: Config): Record<string, Setting> {
   return { [key]: value };
 }
 
-/** The step always has the output `status`. */
+/**
+ * Translates one output. The name `status` is reserved, because the step always outputs
+ * the HTTP status under it.
+ */
 function output(item: Config): Value | undefined {
   const value = item.get('fromExpression').expression(RESPONSE);
   if (item.get('name').constant() !== 'status') {
@@ -98,7 +101,8 @@ export const http: StepTranslator = (config, context) => {
     headers: namedValues(config.get('headers'), value),
     ...content(config.get('body')),
     successExpression: success ?? (failure && IS_2XX),
-    // Kargo polls until it succeeds. Here, that takes both expressions.
+    // Kargo polls until the success expression is true. Our step polls only if it has
+    // both expressions, so add a failure expression that is never true.
     failureExpression: failure ?? (success && 'false'),
     every: polls && interval,
     timeout: config.get('timeout').text(),

@@ -186,7 +186,8 @@ export function translateStep(
     if (!control.neverRuns) {
       stage.project.needs.add({ ...need, stage: stage.stage.name });
     } else if (need.type !== 'note') {
-      // The backend checks the grants of all steps, but the stage owns nothing.
+      // A step that never runs still needs its grants, because the backend checks all
+      // steps. Omit the stage, so that its environment does not own the resource.
       stage.project.needs.add(need);
     }
   }
@@ -197,7 +198,8 @@ export function translateStep(
       with: toPlain(group(draft.with)) as Record<string, unknown>,
       ...control.options,
     };
-    // Only some calls read the outputs of a task, but all share its bundle.
+    // Give the step an id even if this call does not read the task's outputs. Otherwise
+    // the calls of one task would get different bundles.
     if (!as && list.outer && uses === 'compose-output') {
       list.idOf(step, 'output');
     }
