@@ -53,7 +53,7 @@ export class CacheBudget {
   }
 }
 
-/** Shared by all caches of the process. Only the soak changes its size. */
+/** Shared by all caches of the process. Only the soak test changes its size. */
 export const cacheBudget = shareAcrossCopies(
   'cacheBudget',
   () => new CacheBudget(64 * 1024 * 1024),

@@ -44,7 +44,10 @@ export class ForgePauses {
   /** The key of the latest pause, by the organization whose integration credential it affects. */
   readonly #integrationKeys = new Map<string, string>();
 
-  /** For Backstage's URL reader, which does not reveal the integration's token. */
+  /**
+   * Whether the integration's credential is rate limited for this URL. For Backstage's URL
+   * reader, which does not reveal its token, so the pause is looked up by organization.
+   */
   isIntegrationPaused(url: string, nowMs: number): boolean {
     const key = this.#integrationKeys.get(parseOrganization(url));
     return !!key && this.admit({ key }, nowMs) !== undefined;

@@ -7,7 +7,10 @@ export interface ResolvedRepository extends GrantedRepository {
   integrationKey?: string;
   /** The backend's rate limit pauses, which all clients of a forge's API obey. */
   pauses?: ForgePauses;
-  /** Whether the stage's environment owns files on the branch. `refusal` records a change of them, so it needs the paths. */
+  /**
+   * Whether the stage's environment owns some files on the branch. If so, pass the changed
+   * paths to `refusal`, which records a write to those files.
+   */
   ownsFilesOn?(branch: string): boolean;
 }
 

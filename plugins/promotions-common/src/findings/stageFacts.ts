@@ -58,7 +58,10 @@ export interface StageFacts extends StageRecords {
   lastSuccess?: Promotion;
   /** What has arisen against the versions of recent promotions since their request. */
   objections?: Array<{ promotion: Promotion; objection: Objection }>;
-  /** The rejections of what a final stage runs. Earlier stages soon move on. */
+  /**
+   * Rejections of the versions that the stage runs. Only for a final stage, because a newer
+   * version soon replaces a rejected one in earlier stages.
+   */
   rejections?: Array<ApplyingRejection & { freight: string }>;
   /** IDs of the freight that waits for its approvers. */
   awaitingApproval: string[];
@@ -96,7 +99,10 @@ export interface StageFacts extends StageRecords {
   permissions?: { promote: boolean; abort?: boolean; override?: boolean };
   promoteContacts?: string[];
   suggestion?: Decision;
-  /** Whether its last versions left upstream before they could come here. */
+  /**
+   * Whether the last few versions were replaced upstream before they were verified or soaked
+   * there, so that none could enter this stage.
+   */
   isStarved?: boolean;
   autoPromotion?: {
     enabled: boolean;

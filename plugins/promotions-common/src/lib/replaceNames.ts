@@ -8,9 +8,9 @@ const NAME_LIST = new RegExp(
 );
 
 /**
- * Replaces the short names of users and groups in a message. Stored messages have
- * no entity refs, and a stage or a file can share a name, so only the lists in
- * which messages name people count.
+ * Replaces the short names of users and groups in a message. Stored messages have no entity
+ * refs, and a stage or a file can have the same name as a user. Names are therefore replaced
+ * only after phrases that introduce people, such as "by" or "approval from".
  *
  * @param displayName - returns undefined to keep a word. `isActor` is set after "by".
  */

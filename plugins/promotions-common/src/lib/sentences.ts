@@ -90,7 +90,10 @@ export function firstSentence(text: string): string {
   return text.split(/(?<=[.!?])\s+(?![^(]*\))/, 1)[0];
 }
 
-/** Returns the author of an outside change, to follow "by". Two are no names. */
+/**
+ * Returns the author of an outside change, to follow "by". Placeholders such as "Someone" are
+ * not names, so they are lowercased.
+ */
 export function authorAfterBy(author: string): string {
   return ['A force push', 'Someone'].includes(author)
     ? author.toLowerCase()

@@ -699,7 +699,10 @@ export type FindingKind = keyof typeof FINDINGS;
 
 export const FINDING_KINDS = Object.keys(FINDINGS) as FindingKind[];
 
-/** Returns the row of a finding. A kind of a later version has no cells. */
+/**
+ * Returns the finding's entry in `FINDINGS`. It is empty for an unknown kind, such as one that
+ * a newer backend reports.
+ */
 export function getTraits({ kind }: { kind: string }): Partial<FindingTraits> {
   return Object.hasOwn(FINDINGS, kind) ? FINDINGS[kind as FindingKind] : {};
 }

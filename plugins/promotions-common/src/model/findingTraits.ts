@@ -86,7 +86,10 @@ export interface FindingTraits {
     | 'request'
     | 'atRest'
     | null;
-  /** A check lowers `tone` and `needs` while the problem may still pass. */
+  /**
+   * The default tone. The check that reports the finding lowers `tone` and `needs` while the
+   * problem may still resolve by itself.
+   */
   tone: StageTone;
   needs: 'nobody' | 'requester' | 'owners' | 'approvers' | 'administrators';
   notification: NotificationKind | null;
@@ -97,11 +100,11 @@ export interface FindingTraits {
   failure: Exclude<FailureKind, 'rollback'> | null;
   /** Whether its cause is on a target, so that it has the target's links. */
   isOnTarget: boolean;
-  /** The released `state` of the stage. */
+  /** The stage's `state` in the API while it has this finding. */
   state: StageStatus | null;
-  /** The released `status` of a version that it is about. */
+  /** The `status` in the API's explanation of a version that the finding is about. */
   status: ExplanationStatus | null;
-  /** Its released `kind` among the `causes` that hold a version back. */
+  /** The finding's `kind` in the API's list of `causes` that block a version. */
   cause: CauseKind | null;
   label: string;
   sentence: string;

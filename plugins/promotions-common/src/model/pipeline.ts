@@ -275,8 +275,8 @@ export interface Stage {
   /** Names that the stage had before it was renamed. Their restrictions still apply. */
   formerNames?: string[];
   /**
-   * In the copy that a promotion or task stores, what its expressions read if
-   * the stage has been renamed since.
+   * The name and targets that the stage had before a rename. Set only in the copy that a
+   * promotion or task stores, so that its expressions keep reading the original values.
    */
   plannedAs?: { name: string; targets: Target[] };
   freight: FreightRequest[];

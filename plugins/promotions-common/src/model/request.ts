@@ -62,8 +62,9 @@ export function isLiveRequest({ request }: { request?: RequestStatus }) {
 }
 
 /**
- * Whether a user or a recovery has contradicted the reason for a request. One
- * that is only stuck still shows what its requester thinks of a version.
+ * Whether the reason for a request no longer applies: a user has declined or rejected it, or
+ * the stage has recovered. A request that is merely stuck is not dismissed, because the
+ * requester's judgment of the version still stands.
  */
 export function isDismissedRequest({ request }: { request?: RequestStatus }) {
   const { state, outdatedBy } = request ?? {};

@@ -89,13 +89,13 @@ export interface PipelineSnapshot {
      */
     newestOmitted: Array<{ name: string; origin: string; order: string }>;
     /**
-     * It has all verified freight that a stage ran after `since`. Without
-     * `since`, it has all that the stage has verified.
+     * How much release history the snapshot includes, by stage and origin: all verified freight
+     * that the stage ran after `since` or, without `since`, all that it has verified.
      */
     releases: Array<{ stage: string; origin: string; since?: string }>;
     /** IDs and aliases that were looked up, and do not exist. */
     unknown: string[];
-    /** It has all freight that these revisions can name. */
+    /** The reported revisions for which the snapshot includes all matching freight. */
     revisions: string[];
   };
   current: CurrentFreight[];
@@ -149,8 +149,8 @@ export interface PipelineSnapshot {
   /** Why origins discover no freight. */
   originNotes: OriginNote[];
   /**
-   * Set if the pipeline may continue another one. Policies then neither promote
-   * nor roll back.
+   * Set if the pipeline resembles another one, so that it may be the same pipeline after a
+   * move. Until a user confirms it, policies neither promote nor roll back.
    */
   unconfirmed?: boolean;
   /**

@@ -321,8 +321,8 @@ export interface TaskPlan {
    */
   stage: Stage;
   /**
-   * Set if the task is authorized and is read-only only because writes are
-   * suspended.
+   * Whether the task can still use its secrets although it is read-only. Set if the task is
+   * authorized, and an unmet requirement only suspends its writes.
    */
   keepsSecrets?: boolean;
   repeat?: Repeat;

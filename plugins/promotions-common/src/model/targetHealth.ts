@@ -6,7 +6,10 @@ import { goodStatus } from './conditionTypes';
 export type TargetHealth =
   NonNullable<NonNullable<Condition['diagnosis']>['health']> | 'unknown';
 
-/** Reads a health condition, whose status is about one version. */
+/**
+ * Returns the target's health from a health condition. The status refers to one version, and is
+ * `Unknown` while the target runs another, so the diagnosis is the fallback.
+ */
 export function targetHealth({
   status,
   diagnosis,

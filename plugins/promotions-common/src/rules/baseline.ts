@@ -15,7 +15,10 @@ const FOLDER_FILES = [
   'Chart.yaml',
 ];
 
-/** The rules have no runners, so they accept each file that a `path` can mean. */
+/**
+ * Stands in for the declarations of the step runners, which the rules cannot access. It assumes
+ * that a step may write every file that its `path` can refer to.
+ */
 const anyStep: DeclarationsOf = () => ({
   versionFields: ({ path = '' }) =>
     ['', ...FOLDER_FILES].map(file => ({ path: `${path}/${file}`, key: '' })),
@@ -63,14 +66,20 @@ export function baselineDestination(
     .join(' ');
 }
 
-/** The record that makes freight a stage's baseline, unless the stage has moved. */
+/**
+ * Returns the record that makes the freight the stage's baseline. Undefined if the stage's
+ * environment, branches or files have changed since the baseline was recorded.
+ */
 export function baselineIn(stage: Stage, { status }: FreightWithStatus) {
   const baseline = status.baselineOf && own(status.baselineOf, stage.name);
   const remains = (hash: string) => mayWriteTo(stage, hash);
   return baseline?.destination.split(' ').every(remains) ? baseline : undefined;
 }
 
-/** Whether freight is a baseline that nothing but a return to it has verified. */
+/**
+ * Whether the freight is a baseline that no other stage has verified. A stage can verify its
+ * own baseline after a rollback to it, which does not count.
+ */
 export function isOnlyBaseline({ status }: FreightWithStatus): boolean {
   const { baselineOf, verifiedIn } = status;
   return (

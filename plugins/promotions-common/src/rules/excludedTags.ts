@@ -77,7 +77,10 @@ function checkSubscription(
     : undefined;
 }
 
-/** `ignore` and the bounds of `constraint` exclude single versions on purpose. */
+/**
+ * Whether the subscription selects tags of this form. Disregards `ignore` and the bounds of
+ * `constraint`, because they exclude individual versions on purpose.
+ */
 function includesKindOf(config: TagSelection, tag: string): boolean {
   return [config.constraint, undefined].some(
     constraint =>

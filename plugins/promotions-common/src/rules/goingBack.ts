@@ -73,7 +73,10 @@ export function hasRunIn(
   );
 }
 
-/** Versions without a number, such as commit hashes, are lower only because they are earlier. */
+/**
+ * Whether the lower version was built before the one that left. Versions without a number, such
+ * as commit hashes, are ordered by time, so for them this is always true.
+ */
 function wasBuiltEarlier(lower: Freight, left: Freight): boolean {
   return (
     !lower.artifacts.some(it => rankOf(it) ?? versionRankOf(it)) ||

@@ -3,7 +3,7 @@ import { Freight, FreightWithStatus, PipelineSnapshot } from '../model';
 import { displayVersion } from '../versions';
 import { finalStages } from './finalStages';
 
-/** Before every build time that counts. */
+/** Earlier than every accepted build time, so that retracted freight sorts as the oldest. */
 const RETRACTED_MADE_AT = '1971-01-01T00:00:00.000Z';
 
 /** Whether one of the stages has verified the freight, and has not rolled it back. */

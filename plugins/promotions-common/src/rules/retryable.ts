@@ -36,7 +36,8 @@ export function whyNotRetryable(
       ({ stage, freight, promotionId, since }) =>
         stage === failed.stage &&
         freight === id &&
-        // A deployment event may only reflect a push of the failed promotion.
+        // Only another promotion counts. A version that became current through a deployment
+        // event may just be the result of the failed promotion's push.
         promotionId !== undefined &&
         compareInstants(since, failed.createdAt) > 0,
     ),

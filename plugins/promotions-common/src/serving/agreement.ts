@@ -24,7 +24,10 @@ export function findAgreement(
   return { agreement: target.isIdle ? 'idle' : 'settled' };
 }
 
-/** Only the tool or the workload's own deadline fails a version. Crashing pods may still recover. */
+/**
+ * Finds the version that has failed on a target, according to the deployment tool or the
+ * workload's progress deadline. Crashing pods alone are not enough, because they may recover.
+ */
 function findFailedVersion(
   { runs }: VersionFacts,
   { workloads, report, serving, given, isIdle }: TargetRecord,
@@ -36,8 +39,9 @@ function findFailedVersion(
   if (report?.phase === 'Failed' && !report.unhealthySince) {
     return { freight: report.freight, value: report.value };
   }
-  // The tool's health covers other workloads too, so without the pods, the run
-  // decides whose failure it is. Scaling the pods away is no recovery.
+  // The tool's health also covers other components' workloads. Without access to the pods,
+  // blame this version only if its run has failed. It stays failed if the target is scaled to
+  // zero.
   const run = runs.find(
     it => it.deploy === 'Failed' && given?.freight.includes(it.freight),
   );
@@ -121,7 +125,7 @@ export function isUnsynced(
   );
 }
 
-/** An unknown fact never disagrees. */
+/** Whether git has another version than the target was given. False if either is unknown. */
 function hasOtherVersionInGit(target: TargetRecord): boolean {
   const { inGit, given, workloads, report } = target;
   if (workloads.some(it => it.inGit && !isSameVersion(it.inGit, it.version))) {
@@ -142,13 +146,14 @@ function hasOtherVersionInGit(target: TargetRecord): boolean {
   if (!given || isOverridden(report)) {
     return false;
   }
-  // Two unmatched values can be spellings of one version.
+  // If neither value matches known freight, they may be two spellings of one version, so they
+  // do not count as different.
   return inGit.value === undefined
     ? inGit.freight.some(id => !given.freight.includes(id))
     : given.value === undefined;
 }
 
-/** Adds the workload of the version that is worst off. */
+/** Adds rollout progress to the version, from one of its workloads: a failing one, if any. */
 function withProgress(
   { workloads }: TargetRecord,
   version: OneVersion,

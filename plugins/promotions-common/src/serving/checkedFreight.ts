@@ -2,8 +2,8 @@ import { TargetState } from '../model';
 import { findOriginReport } from './reports';
 
 /**
- * Returns the `freight` of a target's conditions: the last that the tool reported
- * healthy. A check that fails while another one arrives is not held against that.
+ * Returns the `freight` of a target's conditions: the last one that the tool reported healthy.
+ * A check that fails while a new version is rolling out is thus not attributed to the new one.
  *
  * @param origin - Defaults to the origin of the newest report.
  */

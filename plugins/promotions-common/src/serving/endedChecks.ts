@@ -16,7 +16,8 @@ export function isEndedCheck(
   }: Pick<PipelineSnapshot, 'current'> &
     Partial<Pick<PipelineSnapshot, 'pipeline'>>,
 ): boolean {
-  // Only these can outlast the document that named them.
+  // Only the checks of deployment tools can remain after the document has stopped declaring
+  // them.
   const isHealthCheck = Object.entries(EXTERNAL_CHECK_TYPES).some(
     ([uses, external]) => source === `step:${uses}` || type === external,
   );

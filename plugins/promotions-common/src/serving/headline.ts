@@ -27,7 +27,8 @@ export function chooseHeadline(
   facts: VersionFacts,
   all: Candidate[],
 ): Headline | undefined {
-  // A standby region says nothing about what the others serve.
+  // Leave out a target that is scaled to zero, such as a standby region, if another one is
+  // active.
   const isStandby = (name: string) =>
     all.some(it => it.target === name && it.isIdle) &&
     all.some(it => it.target !== name && it.given && !it.isIdle);
@@ -63,7 +64,10 @@ export function chooseHeadline(
   };
 }
 
-/** A version that is arriving or has failed stays below the headline while each workload still serves another. */
+/**
+ * Lists the serving pods that count for the headline. Omits those of an arriving or failed
+ * version, as long as their workload still serves another version.
+ */
 function listHeadlinePods({ serving, workloads = [], incoming }: Candidate) {
   return (serving ? workloads : []).flatMap(workload => {
     const all = listServing([workload]);
@@ -72,7 +76,10 @@ function listHeadlinePods({ serving, workloads = [], incoming }: Candidate) {
   });
 }
 
-/** While git cannot be read, what an outside change replaced stays replaced. */
+/**
+ * Returns the promoted freight as a fallback for the headline. If git is unreadable, omits
+ * freight that an outside change is already known to have replaced.
+ */
 function selectPromoted({ current, desired }: VersionFacts): HeldVersions {
   const unreadable = desired.filter(({ error }) => error !== undefined);
   return {
@@ -101,11 +108,12 @@ function chooseForTarget(
     if (added.length > 0 || value) {
       sources.push(source);
     }
-    // An unmatched value can stand for any of the remaining origins.
+    // A value that matches no freight may belong to any of the remaining origins, so do not
+    // fill them from less certain sources.
     if (value) {
       return { held: { freight, value }, sources };
     }
-    // No origin remains for which a less certain value could stand.
+    // Every origin has a version now, so the less certain sources have nothing to add.
     if (freight.length > 0 && !fallbacks.some(isOpen)) {
       break;
     }

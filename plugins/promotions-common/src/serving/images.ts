@@ -28,7 +28,8 @@ export function listImageComparers(
     .filter(({ origin = freight.origin }) => origin === freight.origin);
   const artifacts = imagesIn([freight]);
   if (artifacts.length === 0) {
-    // Other freight can stand for an image, if the stage writes it as one.
+    // Freight without an image, such as a commit, is compared with image tags if the stage
+    // writes its version to an `image` key.
     const isImage = fields.some(
       ({ origin, key = [] }) =>
         origin && key.some(name => /^images?$/i.test(name)),
@@ -76,7 +77,8 @@ export function identifyImages(
   const likely = preferred.flatMap(id => versions.filter(it => it.id === id));
   let other: string | undefined;
   for (const [n, freight] of [...new Set([...likely, ...versions])].entries()) {
-    // Images that belong to none of the likely versions are a neighbor's.
+    // If no image has the repository of a likely version, the images belong to another
+    // component, so skip the remaining versions.
     if (n > likely.length && other === undefined) {
       break;
     }

@@ -42,7 +42,8 @@ export function selectOwnWorkloads(
       const found = identify(own, ...earlier, ...likely);
       return found ? { ...group, ...found } : [];
     });
-    // A release that keeps a workload's images has not changed what it serves.
+    // Versions can share images. Prefer the one that was already running, because a release
+    // that keeps a workload's images has not changed what it serves.
     const served = identify(images, report?.running, ...likely) ?? version;
     return {
       ...workload,

@@ -72,7 +72,8 @@ function findCause(
   if (findBlockingPods(workload)) {
     return 'blockingPod';
   }
-  // No release changes a neighbor, such as the database, so its crash does not end with one.
+  // A release does not change another component's workload, such as the database. If that one
+  // crashes, waiting for the release does not help, so it counts as failed at once.
   const isCrashing = !isOwn && workload.pods?.some(it => it.reason);
   if (workload.state === 'failed' || isCrashing) {
     return 'failed';

@@ -99,7 +99,8 @@ function findAppliedVersion(
   const inGit = desired.filter(
     it => (it.target ?? state.target) === state.target,
   );
-  // An assumed version is reported unchanged after a commit has replaced it.
+  // If the target names no version, its report assumes the one that a step deployed, and keeps
+  // doing so after an outside commit has replaced it. Ignore the report in that case.
   const isObsolete =
     given.freight &&
     reportAbout(state, given.freight)?.diagnosis?.assumed &&
@@ -107,7 +108,10 @@ function findAppliedVersion(
   return isObsolete ? undefined : given;
 }
 
-/** An unmatched value stands for any origin that has no freight. */
+/**
+ * Selects one origin's freight from the versions. If there is none, falls back to the value
+ * that matches no freight, since that may belong to any origin.
+ */
 function selectOrigin(
   { freight: known }: VersionFacts,
   origin: string,

@@ -58,7 +58,8 @@ export function readVersionFacts(
       ...target,
       state: states.find(state => state.target === target.name),
     })),
-    // The next pass deletes the others, but a quiet pipeline may wait long for one.
+    // Omit the results of checks that no longer run. The next pass deletes them, but an
+    // inactive pipeline may not have a pass for a long time.
     conditions: inStage(source.conditions).filter(
       it => !isEndedCheck(it, stage, source),
     ),

@@ -92,8 +92,8 @@ export function toRollback(
 }
 
 /**
- * Whether a request asks for marks and an open rollback to the same freight makes
- * none, or the other way round.
+ * Whether a request and an open rollback to the same freight disagree on whether the replaced
+ * versions are marked as rolled back.
  */
 export function differsInMarks(
   { rollback }: Pick<Promotion, 'rollback'>,

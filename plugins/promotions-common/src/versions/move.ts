@@ -58,7 +58,8 @@ export function versionToOverwrite<Item extends Freight>(
   const find = (ids: string[]) =>
     ids.map(each => freightById.get(each)).find(it => it?.origin === origin);
   const promoted = promotedVersion(stage, item, freightById);
-  // A first promotion that failed after its push left its version only in git.
+  // A first promotion that failed after its push left its version in git, without making it
+  // current. A return to the baseline overwrites that version.
   const isUnfinished =
     !promoted && Object.hasOwn(status?.baselineOf ?? {}, name);
   const [inGit = promoted] = desired

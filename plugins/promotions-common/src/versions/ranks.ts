@@ -60,7 +60,8 @@ export function versionRankOf(artifact: Artifact): Rank | undefined {
     artifact.kind === 'image' || artifact.kind === 'commit'
       ? (artifact.tag ?? '')
       : artifact.version;
-  // One in 40 short hashes has only digits, and would outrank the others.
+  // Treat a long number as a hash, unless it is a date. One in 40 short commit hashes has only
+  // digits, and would otherwise rank as a very high version.
   const text = declared.replace(LONG_NUMBER, digits =>
     DATE.test(digits) ? digits : 'fffffff',
   );

@@ -54,7 +54,10 @@ export function overwrittenFreight(
     .map(({ freight }) => freight);
 }
 
-/** Labels and metadata can select a destination as well as the origin can. */
+/**
+ * Matches an expression with which steps can deploy each origin to its own destination: one
+ * that reads the freight's origin, labels or metadata.
+ */
 const SELECTS_DESTINATION = /freight\W+(origin|labels|metadata)/;
 
 function deploysOriginsAlike({ promotion }: Stage): boolean {

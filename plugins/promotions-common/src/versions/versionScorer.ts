@@ -12,7 +12,10 @@ import { Likeness, likenessTo } from './revision';
 type Version = Pick<Freight, 'artifacts'>;
 
 interface VersionScope {
-  /** The pipeline's versions. A tag or digest of one of them is not derived. */
+  /**
+   * The pipeline's versions. A value that is the tag or digest of one of them is never treated
+   * as derived from another, as `1.2.0-alpine` could be from `1.2.0`.
+   */
   known?: readonly Version[];
   /** See `ReferenceScope`. */
   mayBeDerived?: boolean;
@@ -43,7 +46,8 @@ export function versionScorer(
   const scope = { known: known.flatMap(asImages), mayBeDerived };
   const matchOf = (image: ImageArtifact): ReferenceMatch =>
     compareReference({ tag, digest }, image, scope);
-  // A version without a digest must not claim another one's by its tag.
+  // If the value's digest belongs to a known version, only that digest matches. Another version
+  // must not match just because it has the same tag.
   const isPinned = digest && imagesIn(known).some(it => it.digest === digest);
   return version => {
     if (digest && imagesIn([version]).some(it => it.digest === digest)) {

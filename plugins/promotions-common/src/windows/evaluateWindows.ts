@@ -19,7 +19,10 @@ export interface WindowsState {
   readonly nextChangeAt: number | null;
 }
 
-/** A year, plus a month for which a result without a change is cached. */
+/**
+ * The look-ahead: one year, plus one month so that a result of "no change within a year" can be
+ * cached for that month.
+ */
 const MONTHS = 13;
 const LOOK_AHEAD = MONTHS * 31 * DAY;
 

@@ -103,7 +103,7 @@ function startCycle(
   return { from, to: Math.min(end, ...changes) };
 }
 
-/** No earlier start of a periodic window affects its state at the instant. */
+/** Returns the earliest start of a periodic window that can affect its state at the instant. */
 function earliestStart(instant: number, duration: number): number {
   return instant - Math.min(duration, WEEK) - DAY;
 }

@@ -58,8 +58,9 @@ export function argoCdDeployment(
       from,
       found,
       isClear: found.length === 1 && !(image && mayBeOld),
-      // Old pods run alongside the failing ones, and a sync can fail before any
-      // pod is replaced.
+      // The images that may have caused a failure. Include the synced ones, because a sync can
+      // fail before any pod is replaced. A single running image may be the old one, so it is
+      // not included.
       suspects: image
         ? [...synced, ...(running.length > 1 ? running : [])]
         : [],

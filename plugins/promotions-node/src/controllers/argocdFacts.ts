@@ -138,7 +138,8 @@ export function argoCdFacts(application: unknown): ArgoCdFacts {
   const { spec, operation, status } = applicationSchema.parse(application);
   const state = status?.operationState;
   const request = state?.operation?.sync ?? operation?.sync;
-  // A sync that is started with kubectl begins with the result of the previous one.
+  // A sync that is started with kubectl initially keeps the previous sync's result. Ignore a
+  // result whose revision is not the requested commit.
   const commit =
     state?.phase === 'Running' && commitOf(request?.revision ?? '');
   const isStale = commit && commit !== (state.syncResult?.revision || commit);

@@ -108,7 +108,8 @@ export function argoCdState(facts: ArgoCdFacts): ArgoCdState {
     };
   }
   const isSynced = facts.sync === 'Synced';
-  // Without `dryRun`, only the sync status shows that anything was applied.
+  // If the sender omits `dryRun`, the operation may have been a dry run, so only the sync
+  // status shows that anything was applied.
   const wasApplied = operation === 'Succeeded' && facts.dryRun === false;
   const phase = phaseOf(health);
   if (!phase || !(isSynced || wasApplied)) {
@@ -190,8 +191,9 @@ function operationPhase(facts: ArgoCdFacts) {
   if (!isFailure(phase)) {
     return phase === 'Succeeded' ? phase : undefined;
   }
-  // After a revert there is nothing to sync, so no operation replaces the
-  // failed one. But no commit fixes a hook that failed after all was applied.
+  // Ignore a failed operation if its commit was reverted: there is then nothing to sync, so
+  // Argo CD keeps reporting that operation. A failed PostSync hook still counts, because the
+  // manifests had already been applied.
   const compared = comparedRevisions(facts);
   const isReverted =
     sync === 'Synced' &&

@@ -33,8 +33,8 @@ export function workloadsOf(
 }
 
 /**
- * Lists the images that the last sync gave to its long-running workloads, or else
- * to its scheduled ones. A sync that has reached neither is named by its hooks.
+ * Lists the images that the last sync gave to its long-running workloads, or else to its
+ * scheduled ones. If the sync has applied neither, falls back to the images of its hooks.
  */
 export function listGivenImages({ results, dryRun }: ArgoCdFacts): string[] {
   const applied = dryRun
@@ -49,8 +49,8 @@ export function listGivenImages({ results, dryRun }: ArgoCdFacts): string[] {
 }
 
 /**
- * Like `listGivenImages` after a sync has ended, when a user may have changed the
- * workloads. Only those of a healthy Application can be told from their pods.
+ * Like `listGivenImages`, for a sync that has ended, after which a user may have changed the
+ * workloads. The pods show the workloads' present images only if the Application is healthy.
  */
 export function listStillGiven(
   facts: ArgoCdFacts,
@@ -64,7 +64,8 @@ export function listStillGiven(
   if (!facts.results?.some(it => WORKLOAD.test(it.kind ?? ''))) {
     return given;
   }
-  // A commit that only catches up with the cluster starts no sync.
+  // If a user changes an image in the cluster and then commits it, no sync runs, and the last
+  // result is outdated. Use the running images if the synced one is not among them.
   return given.flatMap(image => {
     const { repository } = splitImage(image);
     const running = (facts.images ?? []).filter(
@@ -141,7 +142,8 @@ function olderPods(
   applied: string[],
 ): Pick<Workloads, 'hasFinishedPods' | 'terminatingUntil'> {
   const results = facts.results ?? [];
-  // A hook's finished pod explains the applied image after a rollout is undone.
+  // A hook's finished pod keeps the applied image in Argo CD's list, even after the rollout was
+  // undone.
   const hasHookPod = results.some(
     ({ hookType, images }) =>
       hookType && images?.some(image => applied.includes(image)),

@@ -89,7 +89,8 @@ function causeOf({ conditions }: Status): FluxCause | undefined {
     const remediated = readFluxCause(
       failure ?? { ...ready, reason: 'UpgradeFailed' },
     );
-    // Helm also uninstalls a release that is renamed, and then installs it again.
+    // A remediation does not always follow a failure: Helm also uninstalls a renamed release,
+    // and then installs it again.
     return remediated.meaning === 'failed'
       ? remediated
       : { ...cause, meaning: 'transient' };

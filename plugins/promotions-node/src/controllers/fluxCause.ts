@@ -29,7 +29,10 @@ const UNREADY = [
   /(?<kind>\b[A-Z]\w{1,62})\/(?:[\w.-]+\/)?(?<name>[\w.:-]+) (?:status: '|not ready)/g,
   /not ready, name: (?<name>[\w.:-]+), kind: (?<kind>\w+)/g,
 ];
-/** A wait that ends during a request names no resource. */
+/**
+ * Matches a failed wait for resources. Includes plain timeouts, because the message names no
+ * resource if the wait expires during an API request.
+ */
 const FAILED_WAIT = /status: '|not ready|context deadline|timed out waiting/;
 const FAILED_HOOK = /(pre|post)-(install|upgrade)/;
 
@@ -96,7 +99,10 @@ export function describeFluxCause(cause: FluxCause): string {
     : cause.message;
 }
 
-/** An artifact with a version tag is that version, so its failure is the version's. */
+/**
+ * Whether Flux failed before it changed a workload, and the failure cannot be attributed to a
+ * version. If the artifact has a version tag, it counts as a failure of that version.
+ */
 export function isBeforeApply(
   { meaning, reason }: FluxCause,
   revision: string,

@@ -55,7 +55,8 @@ export function readHelmRelease(cause: FluxCause, status: Status): FluxReading {
       deployment: { ...deployment, applied: true },
     };
   }
-  // A chart that does not render uses up no retry.
+  // A chart that fails to render counts in `failures`, but not as an install or upgrade
+  // failure. Nothing was applied in that case.
   const notApplied =
     status.failures > 0 && !status.installFailures && !status.upgradeFailures;
   return {
@@ -68,8 +69,9 @@ export function readHelmRelease(cause: FluxCause, status: Status): FluxReading {
 }
 
 /**
- * Lists the upgrades without their retries, unless Helm has undone the last. One
- * with the same chart and values counts too, because a post-renderer can differ.
+ * Lists Helm's upgrades, without the retries of failed ones. Empty if Helm has rolled the last
+ * one back. An upgrade with the same chart and values counts, because a post-renderer can
+ * differ.
  */
 export function listHelmChanges(status: Status): AppliedChange[] {
   const ready = status.conditions.find(({ type }) => type === 'Ready');

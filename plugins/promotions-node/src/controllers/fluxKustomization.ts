@@ -84,9 +84,9 @@ function listChecks({ history }: Status): FluxHistoryEntry[] {
 }
 
 /**
- * Flux has one entry for each content and result, which names the newest commit
- * with that content. For the present content, that moves with every commit to
- * the branch, so it is omitted.
+ * Lists the changes of the manifests from Flux's history. Flux has one entry for each manifest
+ * digest and result, which names the newest commit with that digest. For the present manifests,
+ * that commit moves with every push to the branch, so the last change has no `to`.
  */
 export function listKustomizationChanges(
   cause: FluxCause,
@@ -131,9 +131,11 @@ function findDeployment(
       ? fetchedRevision(status)
       : status.lastAttemptedRevision;
   const hasFailed = cause.meaning === 'failed';
-  // Checking again is no new deployment, even with a later commit.
+  // A repeated health check of the unhealthy revision is not a new deployment, even if Flux
+  // runs it for a later commit.
   const revision = hasFailed ? attempted : (unhealthy ?? attempted);
-  // A revision that was ready can fail with new variables.
+  // A revision that was already ready can fail later because its variables have changed. That
+  // is not a failed deployment of the revision.
   const isSettled =
     revision === status.lastAppliedRevision && (hasFailed || !unhealthy);
   if (!revision || isSettled) {
@@ -151,7 +153,8 @@ function findDeployment(
   if (unhealthy) {
     return { phase: 'Failed', applied: true, ...attempt };
   }
-  // A digest that matches no version would be reported as drift.
+  // Report no start while the artifact's commit is unknown, because its digest alone matches no
+  // version and would be reported as drift.
   return cause.meaning === 'progressing' && !attempt.isOriginUnknown
     ? { phase: 'Started', ...attempt }
     : undefined;

@@ -86,8 +86,9 @@ function renameInFilter(
   );
   const { kind, ...name } = from;
   const before = { ...entity, kind, metadata: { ...entity.metadata, ...name } };
-  // A rule for a whole namespace or kind does not follow, nor does one that
-  // means another entity of that name.
+  // Rewrite the rule only if it names the entity, and the rename changes whether it matches.
+  // That excludes rules for a whole namespace or kind, and rules for another entity of that
+  // name.
   if (
     !renamed.isFound ||
     matches(before) === matches(entity as Record<string, unknown>)

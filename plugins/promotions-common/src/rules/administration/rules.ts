@@ -113,7 +113,10 @@ function selects(rule: FreezeScope, entity: Record<string, unknown>): boolean {
   );
 }
 
-/** The stage, and a copy for each former name. A rename must gain and shed nothing. */
+/**
+ * Returns the stage, and a copy for each former name. Rules are resolved for all of them, so
+ * that renaming a stage neither gains automation nor removes a restriction.
+ */
 function underEveryName(stage: RuledStage): RuledStage[] {
   return [
     stage,
@@ -178,7 +181,10 @@ function autoPromotionOf(policies: readonly Policy[]): AutoPromotion {
     : { enabled: false };
 }
 
-/** Only the policy that enables automatic promotion decides. */
+/**
+ * Whether an evidence waiver, such as `allowIdleUpstream`, is set. Only the policy that enables
+ * automatic promotion can set it.
+ */
 function waives(
   policies: readonly Policy[],
   key: (typeof EVIDENCE_WAIVERS)[number],
@@ -188,8 +194,8 @@ function waives(
 }
 
 /**
- * The policy that enables automatic promotion decides or, if there is none, the
- * one that enables automatic rollback.
+ * Resolves `overwriteOutsideChanges` from the policy that enables automatic promotion or, if
+ * there is none, from the one that enables automatic rollback.
  */
 function optOutOf(
   policies: readonly Policy[],

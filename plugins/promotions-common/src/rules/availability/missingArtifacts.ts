@@ -39,7 +39,10 @@ export function deploysCommits(stage: Stage, artifacts: Artifact[]): boolean {
   );
 }
 
-/** A URL with an expression may be that of any commit. */
+/**
+ * Whether the step clones one of the freight's commits. A URL with an expression is not known
+ * before the step runs, so it is assumed to match.
+ */
 function checksOutCommit(step: StepDefinition, artifacts: Artifact[]): boolean {
   if (step.uses !== GIT_STEP.clone || !step.with.fromFreight) {
     return false;

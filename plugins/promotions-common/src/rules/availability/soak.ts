@@ -14,9 +14,8 @@ export interface StageSoak {
    */
   soakedAt: number;
   /**
-   * When later waits start, in epoch milliseconds. Only the duration of an
-   * earlier stay is stored, so this assumes the latest possible end of the soak
-   * in the stay that verified it.
+   * When the waits that follow the soak start, in epoch milliseconds. For an earlier stay, only
+   * the duration is stored, so this assumes the latest time at which the soak can have ended.
    */
   countsFrom: number;
 }

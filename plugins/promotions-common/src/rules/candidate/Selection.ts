@@ -128,7 +128,8 @@ export class Selection {
    * freight first.
    */
   eligible(freight: FreightWithStatus): Decision | undefined {
-    // A request that waits for an approval or a window is still for the policy's version.
+    // `#promoted` is freight that a user promotes, to compare with the policy's choice. It
+    // counts as eligible, because the request may only be waiting for an approval or a window.
     return freight.id === this.#promoted?.id ||
       this.#mayEnter(this.stage, freight) ||
       (this.#promoted && this.#awaitsOnlyStage(freight))
@@ -136,7 +137,10 @@ export class Selection {
       : undefined;
   }
 
-  /** What closes the whole stage ends for all versions at once, so it does not decide between them. */
+  /**
+   * Whether only a freeze, window or lock blocks the freight. These block all versions alike,
+   * so they do not affect which version the policy would choose.
+   */
   #awaitsOnlyStage(freight: FreightWithStatus): boolean {
     return this.decide(freight).requirements.every(
       it => !isOpen(it) || ['freeze', 'window', 'lock'].includes(it.kind),
@@ -170,8 +174,9 @@ export class Selection {
   }
 
   /**
-   * An image may never be pushed, and a version may never recover in an earlier stage.
-   * A request that waits for either holds back no newer version.
+   * Whether a pending promotion of an older version waits for a missing artifact, or for an
+   * earlier stage to recover. Neither may ever happen, so it must not block the newer
+   * candidate.
    */
   #isOlderAndStuck(
     promotion: Promotion,

@@ -43,8 +43,9 @@ export function bestChoice(
 }
 
 /**
- * Only the request that brought the current freight can go back, and not while
- * another upstream runs that freight, or the stage would alternate between both.
+ * Returns the choice that follows an upstream stage back to older freight. Only the request
+ * that brought the current freight can do so, and only if no other followed upstream still runs
+ * that freight. Otherwise, the stage would alternate between the two versions.
  */
 function stepBack(all: RequestChoice[], current: Freight): Choice | undefined {
   const following = all.filter(

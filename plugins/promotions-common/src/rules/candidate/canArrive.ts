@@ -10,7 +10,7 @@ export function canArrive(
   freight: FreightWithStatus,
 ): boolean {
   const { verifiedIn, clearedFor } = freight.status;
-  // By stage, because the paths of a pipeline can multiply.
+  // Results by stage, because several paths through the pipeline can lead to the same stage.
   const cache = new Map<string, boolean>();
 
   function canEnter(next: Stage): boolean {

@@ -122,7 +122,8 @@ function listCandidates(
     if (!followed || followed === current) {
       return false;
     }
-    // Its predecessors count too, or every new build would restart the wait.
+    // While the upstream's current freight has an obstacle, the versions before it count as
+    // waiting too. Otherwise, every new build would reset the start of the wait.
     const isInLine =
       freight === followed
         ? !undoesAlternative(freight, current)

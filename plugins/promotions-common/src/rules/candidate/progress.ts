@@ -9,8 +9,9 @@ import { objectionsTo } from '../objections';
 const MAX_REPLACED_IN_A_ROW = 3;
 
 /**
- * Explains why a policy lets a release finish its verification: it has already
- * replaced the one before, and another stage depends on the result.
+ * Explains why a policy waits for the current release to be verified before it promotes again.
+ * It waits if that release has itself replaced an unverified one, and another stage depends on
+ * this one. Otherwise, frequent builds could keep any version from being verified.
  */
 export function whyAwaitVerification(
   snapshot: PipelineSnapshot,

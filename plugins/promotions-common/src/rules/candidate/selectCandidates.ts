@@ -127,7 +127,8 @@ function outcomeOfSet(
     ].find(Boolean) ??
     manualOnly(selection, members) ??
     notReady(selection, options, members) ??
-    // One new member may be the fix for the others.
+    // Skip the set for an earlier attempt only if every member has been tried, because one new
+    // member may fix the failure of the others.
     (tried.every(Boolean)
       ? tried[0]
       : (verifying(selection, members[0].origin) ??
@@ -235,7 +236,10 @@ function verifying(
   return message === undefined ? undefined : { reason: 'inFlight', message };
 }
 
-/** A policy waits like a request does. The version stays its candidate, so that no older one takes its place. */
+/**
+ * Makes the policy wait while a member is failing in an earlier stage, as a user's request
+ * would. The version remains the candidate, so that no older one is promoted instead.
+ */
 function skipForUpstreamFailure(
   { index, stage }: Selection,
   members: FreightWithStatus[],

@@ -111,7 +111,10 @@ function isTrusted(selection: Selection, freight: FreightWithStatus): boolean {
   );
 }
 
-/** If the whole release is rolled back, its first half has the same defect. */
+/**
+ * Whether the freight has only some of a release's new images, and newer freight exists. If the
+ * complete release is rolled back, this partial one may have the same defect.
+ */
 function isOvertakenHalf(selection: Selection, freight: FreightWithStatus) {
   return (
     selection.newer(freight.origin)[0] !== freight &&
@@ -157,7 +160,7 @@ function suggestible(
   const failed = new Set(
     stageFailures(index.snapshot, stage).map(({ freight }) => freight),
   );
-  // Keep is the action for a version that arrived without a promotion.
+  // A version that arrived without a promotion is not suggested: users accept it with *Keep*.
   const isPromoted = ({ id }: FreightWithStatus) =>
     index.promotions(stage.name).some(it => it.freight.includes(id));
   const serving =

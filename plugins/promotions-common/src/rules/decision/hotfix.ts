@@ -16,9 +16,10 @@ export interface HotfixStatus {
 const RELEASE: HotfixStatus = Object.freeze({ isHotfix: false });
 
 /**
- * A hotfix comes from an alternative origin, however it is numbered. Policies
- * can waive gates for hotfixes, so the stage must have a release to fix, and a
- * release does not become a hotfix by also taking that route.
+ * Decides whether freight is a hotfix. It must come from an alternative origin, whatever its
+ * number. Policies can waive gates for hotfixes, so two more conditions prevent abuse: the
+ * stage must run a release to fix, and the freight must not be the same build as a regular
+ * release.
  */
 export function hotfixStatus(
   index: SnapshotIndex,
@@ -48,9 +49,9 @@ export function hotfixStatus(
 }
 
 /**
- * The document's editor can declare the origin of the releases an alternative to
- * a new one. Until the stage has run a version of the main origin, the route
- * therefore proves nothing, and only a patch counts.
+ * Whether the freight can count as a hotfix of `base`. To skip gates, the document's editor
+ * could declare the regular origin an alternative of a new, unused one. So until the stage has
+ * run a version of the main origin, only a patch-level change counts.
  */
 function isPatchable(
   index: SnapshotIndex,
@@ -97,8 +98,8 @@ export function scopedGate(
 }
 
 /**
- * The document's editor can move a stage, so the base must have entered it in
- * its present environment.
+ * Whether the freight has run in the stage while the stage was in its present environment. Runs
+ * in other environments do not count, because the document's editor can move a stage.
  */
 function ranIn(
   index: SnapshotIndex,

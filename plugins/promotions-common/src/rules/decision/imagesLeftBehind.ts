@@ -26,7 +26,8 @@ export function findImagesLeftBehind(
     .flatMap(name => listImages(index, name))
     .filter(({ tag }) => tag && own.some(it => it.tag === tag))
     .filter(({ name }) => !own.some(it => it.name === name));
-  // If the last promotion has left them on its tag, its steps write them too.
+  // If such an image has the tag of the last promoted version, the steps evidently update it
+  // too, so it is not left behind.
   const promoted = index.snapshot.current
     .filter(it => it.stage === stage.name && it.promotionId)
     .flatMap(it => index.freight(it.freight) ?? [])

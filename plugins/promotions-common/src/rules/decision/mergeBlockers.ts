@@ -67,7 +67,8 @@ export function mergeBlockers(
   const members = promotion.freight.flatMap(id => index.freight(id) ?? []);
   const decision =
     members.length > 0 && decideTogether({ snapshot, stage, members, now });
-  // While a gate reports the failure, only its override may release the merge.
+  // If a gate reports the upstream failure, that gate and its override decide about the merge.
+  // Add the built-in wait only if there is no such gate.
   const isHeld =
     decision &&
     !decision.requirements.some(
@@ -91,7 +92,8 @@ export function listClosedGates(
 ): ClosedGates {
   const index = snapshotIndex(snapshot);
   const stage = index.stage(promotion.stage)!;
-  // The plan of a running promotion is fixed, whatever the document says now.
+  // Collect the overrides that the promotion started with. Its plan is fixed, so a later edit
+  // of the document does not make them stale.
   const usedAtStart = (
     promotion.decision ? memberDecisions(promotion.decision) : []
   ).flatMap(member => member.requirements.map(({ override }) => override?.id));

@@ -15,7 +15,10 @@ export const PIPELINE_ARCHIVED = 'The catalog no longer declares the pipeline.';
 
 type WorkKind = 'promotion' | 'task';
 
-/** Explains why a stage takes no such work any more. An external stage still runs tasks. */
+/**
+ * Explains why a stage no longer accepts work of this kind, for example because it was removed.
+ * An external stage accepts no promotions, but still runs tasks.
+ */
 export function describeRemoval(
   { pipeline, archivedAt }: { pipeline?: Pipeline; archivedAt?: string },
   name: string,
@@ -37,9 +40,9 @@ export function describeRemoval(
 }
 
 /**
- * Explains why the rules that a promotion started under no longer reach it. Its
- * steps still write to the environment of the request, whose freezes and
- * policies the stage has left behind.
+ * Explains why the rules that a promotion started under can no longer be evaluated: its stage
+ * was removed, or has left the environment. The steps would still write to the original
+ * environment, but that environment's freezes and policies no longer select the stage.
  *
  * @param declared - with the stages assigned to their environments
  */

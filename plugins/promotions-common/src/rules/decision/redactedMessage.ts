@@ -14,7 +14,8 @@ export function localRequirementMessage(requirement: Requirement): string {
     return `Waiting for lock ${details.lock}.`;
   }
   if (kind === 'dependency' && isOpen && !details.awaitsTrain) {
-    // A component that is not in the catalog is named only by this entity's own relation.
+    // A component that is missing from the catalog can be named, because its name comes from
+    // this entity's own relation and reveals nothing about another pipeline.
     const absent = (
       details.dependencies as DependencyState[] | undefined
     )?.find(it => it.inCatalog);

@@ -26,11 +26,16 @@ const WAIVED_ACCESS: GateResult = Object.freeze({
 });
 
 /**
- * How freight would enter a stage. `moved` is a return to freight that the stage
- * verified outside its present environment: the document's editor can move a
- * stage, and must not escape the policies of where it goes. The same holds for
- * a `baseline`, because the editor chooses the fields that it is read from, and
- * for freight that only another tool has deployed.
+ * How freight would enter a stage, which decides the gates that it is exempt from.
+ *
+ * - `forward`: a normal promotion, with no exemptions.
+ * - `back`: a return to freight that the stage verified in its present environment.
+ * - `moved`: a return to freight that the stage verified in another environment, or that only
+ *   another tool deployed.
+ * - `baseline`: a return to the stage's baseline.
+ *
+ * The gates of policies still apply to the last two. The document's editor can move a stage and
+ * chooses the fields that a baseline is read from, and could otherwise bypass those gates.
  */
 export type Direction = 'forward' | 'back' | 'moved' | 'baseline';
 
@@ -53,9 +58,9 @@ export function returnsTo(
 }
 
 /**
- * Only the baseline and freight that the stage has verified are exempt from
- * gates. Of the latter, older freight must be a return, and newer freight must
- * not have been rolled back.
+ * Classifies how the freight would enter the stage. It is `forward` unless it is the baseline,
+ * or the stage has verified it. Verified freight is `forward` too if it is older but promoting
+ * it is not a rollback, or if it is newer and has an objection, such as a rollback.
  */
 export function directionOf(
   index: SnapshotIndex,
@@ -92,8 +97,9 @@ export function gateFor(
 ): RuledGate {
   if (gate.accessProblem) {
     const { cause, stopsRollback } = gate.accessProblem;
-    // Promoting the current version again undoes a failed promotion. But at a
-    // new destination, it would be the first release.
+    // Promoting the current version again undoes a failed promotion, so it counts as going
+    // back. The exception is a stage with a new destination, where it would be the first
+    // release.
     const goesBack =
       isRollback || (direction !== 'forward' && cause !== 'destination');
     return goesBack && !stopsRollback ? waived(gate, WAIVED_ACCESS) : gate;

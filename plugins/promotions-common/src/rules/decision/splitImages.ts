@@ -47,8 +47,9 @@ function isTentative({ createdBy, status }: FreightWithStatus): boolean {
 }
 
 /**
- * Skips the halves of earlier releases, which would otherwise end the rule. One
- * that was deployed is a half too, if the next version has completed it.
+ * Whether the named images shared one tag in the preceding versions. Earlier half releases, in
+ * which only one image had been pushed, are skipped and do not disprove the pattern. A version
+ * is such a half if nobody chose it, or if the next version has one of its tags on both images.
  */
 function hadOneTag(
   index: SnapshotIndex,

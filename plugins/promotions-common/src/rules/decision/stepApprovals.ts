@@ -154,7 +154,7 @@ export function decideStepApproval(
     stage: approvalSpec.stage,
     freight: approvalSpec.freight,
     at: now.toISOString(),
-    // Work that has started keeps its plan, so the attempt identifies it.
+    // The plan of running work cannot change, so the step's attempt stands in for its digest.
     plan: fingerprint([
       approvalSpec.work.id,
       approvalSpec.step,

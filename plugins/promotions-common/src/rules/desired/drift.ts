@@ -31,8 +31,8 @@ interface StageContents {
 }
 
 /**
- * Returns the desired state that an outside change has made differ from the
- * promoted versions. A change that only undid a failed promotion has not.
+ * Returns the desired state in which an outside change differs from the promoted versions. A
+ * change that only reverted a failed promotion restores those versions, so it does not count.
  */
 export function outsideChangeIn({
   current,

@@ -42,8 +42,9 @@ export function outsideChangeMessage(
 }
 
 /**
- * Describes the outside change that promoting the freight would overwrite. Before
- * the first promotion, only a newer version in git counts, or any other since a takeover.
+ * Describes the outside change that promoting the freight would overwrite. Before the first
+ * promotion, a version in git counts only if it is newer than the freight, or if it has changed
+ * since Promotions took the stage over from another tool.
  */
 export function overwrittenChange(
   snapshot: PipelineSnapshot,
@@ -146,7 +147,11 @@ export function whyBehindGit(
     : describeUnknownOrder(snapshot, stage, freight);
 }
 
-/** After the first promotion, such a value is an outside change, which pauses automation. */
+/**
+ * Explains that git has a value that cannot be ordered against the freight, and so may be
+ * newer. Only for the first promotion: later, such a value is an outside change, which pauses
+ * automation.
+ */
 function describeUnknownOrder(
   snapshot: PipelineSnapshot,
   stage: Stage,

@@ -86,9 +86,9 @@ export function assessEvidence(
 }
 
 /**
- * Whether the stage can still show what the freight does. A probe that has failed lists
- * no workloads, and a target that has the next version lists no old ones, so both would
- * look as if the cause of missing evidence had gone.
+ * Whether the stage's reports still describe this freight. They do not after a failed probe,
+ * which lists no workloads, or once the targets have the next version. In both cases, the
+ * workload that caused the missing evidence is no longer listed, and would wrongly seem fixed.
  */
 export function isObservable(
   snapshot: PipelineSnapshot,
@@ -210,7 +210,10 @@ function findPassedTask({
     : undefined;
 }
 
-/** A check that does not name the version also passes while the previous one runs. */
+/**
+ * Finds evidence in a passing health check whose configuration refers to the version. Other
+ * checks prove nothing, because they also pass while the previous version runs.
+ */
 function findCheckOfVersion({
   stage,
   records,
@@ -285,7 +288,10 @@ function wasVerifiedIdle({ snapshot, stage, ids }: Subject): boolean {
   return unproven === true && evidenceGap === 'idle';
 }
 
-/** Doubtful pods count once the deployment tool has called them healthy for a minute. */
+/**
+ * Counts pods whose readiness is uncertain as evidence once the deployment tool has reported
+ * them healthy for a minute.
+ */
 function awaitReadyPods({
   workloads,
   healthySince,

@@ -112,7 +112,7 @@ function assessFirstRun(
   stage: Stage,
   freight: FreightWithStatus,
 ): UpstreamGap {
-  // Scaling the pods away does not end their failure.
+  // A version whose pods have failed stays `failing`, even if the stage is then scaled to zero.
   if (
     index.newestRun(stage.name, freight.id)?.recovery ||
     findUnhealthyStages(index, freight).includes(stage.name)

@@ -73,8 +73,9 @@ export interface GateRule<TSpec> {
   ): boolean;
   evaluate(gateSpec: TSpec, context: GateContext): GateResult;
   /**
-   * The rule for a gate that a policy adds, if this one takes its subject from
-   * the document, whose editor could then make it trivially true.
+   * A stricter rule, used if a policy adds the gate. Needed if the normal rule depends on the
+   * document, such as on its upstream stages, so that an edit could make the gate trivially
+   * true.
    */
   mandatory?: GateRule<TSpec>;
   /**

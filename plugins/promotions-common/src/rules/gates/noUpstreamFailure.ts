@@ -107,7 +107,7 @@ function evaluateIn(
       details: { rolledBack: rollbacks },
     };
   }
-  // A stage that has replaced the version cannot recover with it.
+  // Do not wait for a stage that has replaced the version, because it can never recover there.
   const unhealthy = findUnrecoveredStages(index, freight).filter(
     name =>
       counted.health().includes(name) &&
@@ -136,9 +136,9 @@ function evaluateIn(
 }
 
 /**
- * Every other stage that has had the freight, even if it has been renamed or
- * removed. Two failed stages with this gate would block each other forever, so
- * they may retry.
+ * Lists every other stage that has had the freight, even if it has been renamed or removed. If
+ * the freight has failed in two stages with this gate, each would block the other's retry
+ * forever. A retry therefore ignores other stages with this gate, unless they are upstream.
  */
 function otherStages(context: GateContext): string[] {
   const { index, stage, freight } = context;

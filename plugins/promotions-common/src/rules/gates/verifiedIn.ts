@@ -73,7 +73,10 @@ function notVerified(environment: string, declared?: object): string {
       )}`;
 }
 
-/** Counts from the verification: the stage may have been elsewhere before. */
+/**
+ * Returns when the soak ends. It counts from the verification and not from the entry, because
+ * the stage may have belonged to another environment before the verification.
+ */
 function soakedAt(status: FreightStatus, stage: string, soak: number): number {
   const { verifiedAt, leftAt, longestSoakMs } = status.verifiedIn[stage];
   const due = toMillis(verifiedAt) + soak;

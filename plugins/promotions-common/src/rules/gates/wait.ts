@@ -14,7 +14,11 @@ export const waitRule: GateRule<WaitGate> = {
   },
 };
 
-/** Taking the freight from an earlier stage must not shorten the wait. */
+/**
+ * Returns when a mandatory wait starts: no earlier than the last verification in another
+ * environment. Otherwise, a document could shorten the wait by choosing an earlier upstream
+ * stage.
+ */
 function notBefore({ stage, freight, availableFrom }: GateContext): number {
   const elsewhere = Object.values(freight.status.verifiedIn)
     .filter(

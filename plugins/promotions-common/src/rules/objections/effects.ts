@@ -56,7 +56,8 @@ export const EFFECTS: Record<ObjectionKind, Effects> = {
     rollBack: 'no',
     wayBack: 'no',
     autoRollback: 'skip',
-    // A request cannot start, and continues if the rejection is withdrawn.
+    // A pending request is not aborted. It cannot start, but continues if the rejection is
+    // withdrawn.
     stops: 'started',
   },
   withdrawn: {
@@ -71,7 +72,8 @@ export const EFFECTS: Record<ObjectionKind, Effects> = {
   },
   rolledBackHere: { ...ROLLED_BACK, wayBack: 'no', autoRollback: 'skip' },
   rolledBack: { ...ROLLED_BACK, wayBack: 'lastResort', autoRollback: 'no' },
-  // The version may be the fix.
+  // The version shares an artifact with a rolled-back one, but its other artifacts may fix the
+  // problem, so the effects are milder.
   rolledBackArtifact: {
     ...ROLLED_BACK,
     suggest: 'warn',

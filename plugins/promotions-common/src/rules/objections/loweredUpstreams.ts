@@ -42,7 +42,8 @@ function listArrivals(
   const entry = snapshot.current.find(
     it => it.stage === stage.name && it.origin === origin,
   );
-  // If the target that had the freight was only removed, the others have not changed.
+  // A first sighting is not a release. For example, if the target that had the freight is
+  // removed from the stage, the current version changes although nothing was deployed.
   const released =
     entry && entry.freight !== id && !entry.external?.firstSighting
       ? [{ freight: [entry.freight], at: entry.since }]

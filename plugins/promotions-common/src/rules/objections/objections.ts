@@ -110,8 +110,8 @@ function recordedObjections(
 }
 
 /**
- * A rollback dates from the time when decisions begin to warn of it: its request,
- * or the observation of its commit.
+ * Builds the objection for a rollback. Its time is when decisions began to warn of the
+ * rollback: when it was requested or, for a revert in git, when the commit was observed.
  */
 function ofRollback(
   index: SnapshotIndex,

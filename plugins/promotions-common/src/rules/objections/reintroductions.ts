@@ -68,7 +68,10 @@ export function reintroductions(
   return [...byStage.values()];
 }
 
-/** A rollback counts while its stage has not moved beyond the freight. */
+/**
+ * Lists the artifacts that rollbacks have removed. A rollback is ignored once its stage has a
+ * version that is newer than the rolled-back one.
+ */
 function findRemovals(index: SnapshotIndex): Removal[] {
   const { freight, current } = index.snapshot;
   // The current freight can have a pending rollback, and no mark yet.
@@ -85,7 +88,8 @@ function findRemovals(index: SnapshotIndex): Removal[] {
         intendedFreight(index, stage, origin),
         keyedArtifacts(from),
       );
-      // A new commit does not fix an image that is already built.
+      // If the rollback removed images, compare only those: combining the same image with a new
+      // commit or chart does not fix it.
       const images = missing.filter(it => it.artifact.kind === 'image');
       const removed = images.length > 0 ? images : missing;
       return removed.length > 0 ? { origin, rollback, removed } : [];

@@ -9,7 +9,7 @@ import { memberDecisions } from '../memberDecisions';
 
 const STOPS: Record<Effects['stops'], (promotion: Promotion) => boolean> = {
   all: () => true,
-  // The policy then chooses another version for a rollback that waits.
+  // Includes a pending automatic rollback, so that the policy can choose another version.
   started: it => it.startedAt !== undefined || it.rollbackOf !== undefined,
   allButUserRollbacks: it =>
     !isRollbackPromotion(it) || it.trigger === 'policy',
@@ -56,8 +56,9 @@ export function objectionsSince(
 }
 
 /**
- * A user may promote over a commit that Promotions has not noticed yet. Other
- * stages do not rely on its date, which can be long before its push.
+ * Whether a user's promotion overwrites a revert that was committed in its own stage before the
+ * request. That is allowed even if Promotions noticed the commit only afterwards. Reverts in
+ * other stages are not judged by the commit date, which can be long before the push.
  */
 function overwritesEarlierCommit(
   promotion: Promotion,
@@ -85,7 +86,8 @@ export function stoppingObjection(
 ): Objection | undefined {
   const landing = promotion.landing?.state;
   const objection = firstObjection(snapshot, promotion);
-  // A user who rejects a version wants it stopped even in case of doubt.
+  // If the promotion may already have changed the stage, only a rejection still stops it,
+  // because a user has explicitly asked to block the version.
   const isTooLate =
     landing === 'landed' ||
     (landing === 'possible' && objection?.kind !== 'rejected');
@@ -104,8 +106,9 @@ export function firstObjection(
 }
 
 /**
- * A running promotion stays in its environment whatever the document says now,
- * and relies on its approvals. It does not on one that it overrode or skipped.
+ * Finds a rejection that affects a running promotion: of the version, or at an approval gate
+ * that the promotion met at its start. Gates that it overrode or skipped do not count. Uses the
+ * promotion's own environment, even if the document has moved the stage since.
  */
 function rejectionSinceStart(
   snapshot: PipelineSnapshot,

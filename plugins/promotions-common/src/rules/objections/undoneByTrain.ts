@@ -3,8 +3,9 @@ import { Promotion } from '../../model';
 const undoCache = new WeakMap<readonly Promotion[], Promotion[]>();
 
 /**
- * Finds the rollback with which a train took a version out of a stage without marking it.
- * It may be innocent, so other stages can take it, but this one must not get it back unasked.
+ * Finds the rollback with which a train took a version out of a stage without marking it. The
+ * version may not be at fault, so other stages can take it, but it must not return to this
+ * stage automatically.
  *
  * @param promotions - the stage's. Every decision calls this, so their rollbacks are cached.
  */

@@ -129,7 +129,10 @@ export function listUnreplaced(index: SnapshotIndex, name: string): string[] {
     .map(entry => entry.freight);
 }
 
-/** Once another version has reached git, a failure may be that version's. */
+/**
+ * Lists the current freight of a failing stage. Omits freight that another version has replaced
+ * in git, because the failure may be that version's.
+ */
 function listUnhealthyCurrentFreight(
   index: SnapshotIndex,
   name: string,
@@ -137,7 +140,8 @@ function listUnhealthyCurrentFreight(
   const stage = index.stage(name);
   const records = stage && readStageRecords(index.snapshot, stage);
   const failures = records ? listHealthFailures(records) : [];
-  // Argo CD never calls a workload Degraded whose pods begin to crash after its rollout.
+  // Check the pods too: Argo CD never reports a workload as Degraded if its pods begin to crash
+  // after the rollout has finished.
   const isFailing = () =>
     failures.some(it => it.unhealthySince) ||
     hasFailingPods(readVersionFacts(index.snapshot, stage!));

@@ -32,7 +32,10 @@ export function withdrawalIn(
   return hasCopy ? undefined : freight.withdrawn;
 }
 
-/** A running promotion copies before it opens its pull request. */
+/**
+ * Whether the stage's steps have already copied the freight's artifacts. A running promotion
+ * can have done so, because it copies them before it opens its pull request.
+ */
 function hasCopied(
   { promotions, left = [] }: PipelineSnapshot,
   { name }: Stage,
@@ -51,7 +54,10 @@ function hasCopied(
   );
 }
 
-/** A step's source is known only when it runs, so this counts destinations. */
+/**
+ * Whether the stage copies all images and charts of the freight. The source of a copy step is
+ * known only when it runs, so this compares the number of destinations with that of artifacts.
+ */
 function copiesEachArtifact(
   snapshot: PipelineSnapshot,
   stage: Stage,

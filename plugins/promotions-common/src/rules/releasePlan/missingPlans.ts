@@ -37,7 +37,10 @@ function hasNoPlan({ plan }: PlanBound): boolean {
   return plan === undefined;
 }
 
-/** A rejection outlasts any plan, and the plan of a step cannot change. */
+/**
+ * Whether an approval still has to be bound to a plan. Rejections apply to every plan, and the
+ * plan of a running step cannot change, so neither is ever bound.
+ */
 function needsPlan(approval: Approval): boolean {
   return (
     hasNoPlan(approval) &&

@@ -32,9 +32,12 @@ export function planToRun(
 }
 
 /**
- * Covers edits outside environments, and those from before a request was bound.
- * A mandatory gate or an override can stand in for the requester. The
- * document's own gates cannot, because its editor chooses their approvers.
+ * Decides which plan runs if the document was edited after the request, and the request is not
+ * bound to a plan: its stage has no environment, or the edit came before the binding.
+ *
+ * With a mandatory approval gate or an override, the current plan runs without the requester's
+ * confirmation. The document's own gates are not enough, because its editor chooses their
+ * approvers.
  */
 function planAfterEdit(
   { planDigest, trigger }: Promotion,

@@ -112,7 +112,8 @@ export function currentPlan(
   if (!sourceHead) {
     return plan;
   }
-  // The head has changes that no stage has tested, so it needs its own approvals.
+  // With `sourceHead`, the promotion renders the head of the source branch, which no stage has
+  // tested. Include those commits in the plan, so that it needs its own approvals.
   const { definition } = plan;
   const inputs = partOf({ ...plan.inputs.content, sourceHead });
   return {

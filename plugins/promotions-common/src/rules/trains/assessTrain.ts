@@ -77,8 +77,8 @@ export function assessTrain(train: TrainFacts): TrainAssessment {
     ...assessMember(train, member),
     index,
   }));
-  // A member of an open wave can still be waiting, such as a fix for its approval. It
-  // loses its turn if an earlier member fails meanwhile.
+  // A member of an open wave may not have started yet, for example a fix that awaits approval.
+  // If a member of an earlier wave fails meanwhile, the later member must wait again.
   const lastWave = Math.min(
     train.openWave,
     ...all
@@ -140,7 +140,8 @@ function listAwaited(
 ): Member[] {
   const started = members.filter(it => it.wave <= openWave);
   if (isUndo) {
-    // The next wave needs only the deployments. The undo itself ends with its last verification.
+    // In an undo, the next wave waits only for the earlier deployments, not for their
+    // verification. After the last wave, the undo waits until all members are verified.
     return started.filter(({ state, promotion, isArriving, isPassed }) =>
       nextWave
         ? state !== 'failed' &&

@@ -24,9 +24,9 @@ export function isSameFreight(
 }
 
 /**
- * Whether a train holds a promotion back. A rollback never waits, so an undo requests
- * each of its own only at its turn. A promotion whose stage was renamed has lost its
- * membership, and must not start out of order.
+ * Whether a promotion must wait for its train's wave to open. Rollbacks never wait here: an
+ * undo keeps its order by requesting each one only when its wave opens. A promotion whose stage
+ * was renamed has no membership any more, and waits so that it cannot start out of order.
  */
 export function lacksTurn(
   snapshot: Memberships,

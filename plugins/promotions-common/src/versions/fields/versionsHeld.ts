@@ -45,7 +45,8 @@ export function versionsHeld(
 ): HeldVersions {
   const { written } = reading;
   const fields = withoutLabels(withJoinedDigests(reading.fields));
-  // A file that belongs to a version names none once it has changed.
+  // A whole-file hash counts only if the file depends on a version. Once such a file has
+  // changed, its hash matches no freight, so the version is unknown.
   const values = fields.filter(it => !isFileHash(it) || it.origin);
   requireFreight(snapshot, { freight: written });
   const held = mainOrigins(stage.freight).flatMap(origin => {
@@ -133,7 +134,10 @@ function findImageName({ key = [], value = '' }: VersionField) {
   return repository ? baseName(repository) : undefined;
 }
 
-/** A field that names one of the freight's images says nothing about the others. */
+/**
+ * Selects the artifacts to compare a field with: the image that the field names, if the freight
+ * has it, and otherwise all of them.
+ */
 function selectArtifacts(freight: Freight, field: VersionField) {
   const name = findImageName(field);
   const named = imagesIn([freight]).filter(
@@ -274,7 +278,10 @@ function listFields(
     .filter(({ origin }) => isOnlyOrigin || origin === freight.origin);
 }
 
-/** Which artifact a value stands for is unknown, so it must have that order to all. */
+/**
+ * Whether the value is newer, or older, than the freight. It is unknown which artifact the
+ * value refers to, so the order must hold for all comparable artifacts.
+ */
 function hasOrder(
   value: string,
   order: (typeof ORDERS)[number],
@@ -292,7 +299,10 @@ function hasOrder(
     });
 }
 
-/** A build number, such as `4`, is of another line than `1.2.0`. */
+/**
+ * Parses a version for comparison. Build numbers such as `4` get another `line` than dotted
+ * versions such as `1.2.0`, so that the two are never compared.
+ */
 function comparable(text = ''): Version[] {
   const version = readVersion(text);
   const scheme = text.includes('.') ? 'dotted' : 'number';

@@ -53,7 +53,8 @@ export function unusedTags(
   returned: readonly string[],
 ): string[] {
   const used = new Set(returned);
-  // Below the tracked artifacts, it is unknown which tags were returned.
+  // Only the most recent artifacts are tracked. Once that limit is reached, skip the tags below
+  // the lowest tracked one, because it is unknown whether they were returned.
   const start =
     returned.length < MAX_TRACKED_ARTIFACTS
       ? 0

@@ -137,8 +137,9 @@ export function explainStage(options: ExplainStageOptions): StageExplanation {
     outcome.status === 'Ready' && !(next && hinders(next.finding, stage, ids));
   const findings = findingsOf(stage);
   const [first] = findings;
-  // Only a question about one version gets other advice than the stage's card.
-  // Even that must not be to promote it, which would supersede a rollback.
+  // The stage's main problem supplies the advice, as on its card, unless the caller asks about
+  // one version. During a rollback it always does, because promoting would supersede the
+  // rollback.
   const isLeading =
     isProblem(first) &&
     (!options.decision ||
@@ -163,7 +164,8 @@ export function explainStage(options: ExplainStageOptions): StageExplanation {
     ...(ids.length > 0 && { version: setNameIn(board, ids) }),
     status: outcome.status,
     summary: joined(
-      // A version that is on its way can lack a suggestion, such as one that was removed at source.
+      // A stage can be promoting a version without having a decision, for example if the
+      // version was removed at source. Use the first finding's summary then.
       decision || !stage.promotion ? outcome.summary : !next && first.summary,
       inGit && !stage.promotion && `Git has ${heldName(board, inGit)}.`,
       aborted?.summary,
@@ -329,7 +331,8 @@ function otherCauses(
   const here = { stage: stage.name, via: [] };
   const findingsIn = (name: string) =>
     board.stages.flatMap(it => (it.name === name ? findingsOf(it) : []));
-  // A release upstream can itself be waiting, and a failed one can be down too.
+  // Whether a second finding of an upstream stage adds to the cause: what a running release is
+  // waiting for, or that a stage with a failed release is also unhealthy.
   const addsTo = ({ kind, finding: main }: Located, other: KnownFinding) =>
     kind === 'inProgress'
       ? other.kind === 'syncWindow' || other.kind === 'waiting'
@@ -423,7 +426,8 @@ function explainEligible(subject: DecidedSubject): Omit<Outcome, 'causes'> {
     });
     return { status: 'Waiting', summary, action: actions[0].text };
   }
-  // The finding of that kind follows in the summary, and has the same cause.
+  // If the stage has an `unproven` finding for this version, the summary already includes it,
+  // so omit the warning with the same cause.
   const isReported = findingsOf(stage).some(
     it => it.kind === 'unproven' && it.freight.includes(decision.freight),
   );

@@ -16,8 +16,8 @@ export function behindOf({
 export type MatrixFinding = MatrixStage['findings'][number];
 
 /**
- * Whether the fleet lists a finding under "Needs attention". A pause is easily
- * forgotten, and approvers have their inbox.
+ * Whether the fleet lists a finding under "Needs attention". Paused automation is included
+ * because it is easily forgotten. Approvals are excluded because they appear in the inbox.
  */
 export function needsListing({
   kind,

@@ -11,7 +11,7 @@ export const READINESS_TITLES: Partial<Record<string, string>> = {
   environment: 'Environment',
 };
 
-/** Whether the stage takes promotions, and has its version from none. */
+/** Whether the stage accepts promotions, but has not yet received a version through one. */
 export function awaitsFirstPromotion(stage: BoardStage): boolean {
   return (
     !stage.controlFlow &&

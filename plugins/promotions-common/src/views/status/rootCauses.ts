@@ -42,7 +42,7 @@ export interface RootCauseOptions {
 }
 
 class CauseSearch {
-  /** Results by stage, because the paths of a pipeline can multiply. */
+  /** Results by stage, because several paths through the pipeline can lead to the same stage. */
   readonly #cache = new Map<string, RootCause[]>();
   readonly #others: readonly BoardStage[];
   readonly #freight: RootCauseOptions['freight'];

@@ -57,7 +57,8 @@ export function attemptIn(
   if (promotion?.freight.includes(id)) {
     return progress.find(({ finding }) => finding.runId === undefined);
   }
-  // A pending promotion does not repair the freight that the stage runs now.
+  // A pending promotion of the freight is a retry, which hides the earlier failure. If the
+  // stage runs that freight now, the failure still applies.
   const isRetried =
     !stage.current.some(({ freight }) => freight === id) &&
     queue.some(({ freight }) => freight.includes(id));
@@ -102,7 +103,8 @@ export function earlierFailure(
     : 'versionFailed';
   const fields = { freight: [id], cause: { message: failure.message } };
   const cause = causeFrom(versionFinding(board, stage, kind, fields));
-  // A version is marked from the request on, while it still runs.
+  // A version is marked as rolled back as soon as the rollback is requested, while it still
+  // runs. If the rollback has not succeeded, report the rollback's own finding.
   const rollback = [stage.promotion, ...stage.queue, stage.lastPromotion].find(
     it => it && it.phase !== 'Succeeded' && rolledBackBy(it).includes(id),
   );

@@ -168,7 +168,8 @@ function excludedCreator(
   gate: ApprovalGate,
   { index, stage, freight: { id }, requestedBy }: GateContext,
 ): string | undefined {
-  // The context of a step has only the names.
+  // For a step approval, the context has only the stage's name and the freight's ID, so look up
+  // the full records.
   const freight = gate.preventSelfApproval && index.freight(id);
   const creator =
     freight &&
@@ -178,7 +179,10 @@ function excludedCreator(
     : undefined;
 }
 
-/** Returns whose approval the gate needs, but does not accept. */
+/**
+ * Returns the requester or creator without whose approval there are too few approvers, although
+ * `preventSelfApproval` forbids it.
+ */
 function neededAuthor(
   gate: ApprovalGate,
   context: GateContext,
@@ -302,8 +306,8 @@ function progressOf(
 }
 
 /**
- * Whether an approval still counts for a return to its freight, because the gate
- * has approved the current steps with a later release in the stage.
+ * Whether an approval of an outdated plan still counts when the stage returns to its freight.
+ * It does if this gate has since approved the current steps for a later release in the stage.
  */
 function coversReturn(
   gate: ApprovalGate,
@@ -347,7 +351,10 @@ function latestPerUser({ index, stage, freight, id }: GateContext): Approval[] {
   return sorted.filter(entry => latest.get(normalizeRef(entry.by)) === entry);
 }
 
-/** Without an open promotion, the requester is only the user who is asking. */
+/**
+ * Whether the freight has an open promotion. Otherwise, the decision is hypothetical, and
+ * `requestedBy` is only the user who queries it.
+ */
 function isRequested({ index, stage, freight }: GateContext): boolean {
   return index.inFlight(stage.name, freight.id).length > 0;
 }
