@@ -287,7 +287,10 @@ export async function changePipeline<T>(
   }
 }
 
-/** An undo has no membership in a stage that another train has, so its promotions wake it too. */
+/**
+ * Lists the trains to wake after a change. Includes the trains of changed promotions,
+ * because an undo has no membership in a stage that belongs to another train.
+ */
 function listAffectedTrains(
   before: EngineSnapshot,
   { promotions = [], trainMembers = [] }: PipelineChanges,

@@ -65,7 +65,10 @@ export async function planChange<T>(
 
 type PassOptions = { now: Date; deferStarts: boolean };
 
-/** Plans a pass. If it starts a refused retry, plans it again without that. */
+/**
+ * Plans a pass. If it would start a retry that is no longer allowed, aborts
+ * that retry and plans the pass again.
+ */
 async function planWithRetries(
   access: PipelineAccess,
   before: EngineSnapshot,

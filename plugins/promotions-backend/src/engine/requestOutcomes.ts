@@ -49,7 +49,10 @@ interface Outcome {
   reason?: string;
 }
 
-/** Returns the key by which an outcome finds the alarms of its request, if the kind is one. */
+/**
+ * Returns the key that links the notifications of a request to the outcome that
+ * resolves them. Undefined if the kind is not one of `REQUEST_KINDS`.
+ */
 export function findRequestEnd(kind: string, freight = ''): string | undefined {
   return REQUEST_KINDS.some(it => it === kind)
     ? `${kind}/${freight}`
@@ -156,8 +159,8 @@ function findOutcome(
 }
 
 /**
- * Automatic promotion waits without a promotion, and moves on to each newer
- * version of the same origin.
+ * Returns the outcome of a request that a newer version has superseded. Automatic promotion waits
+ * for approval before it creates a promotion, and moves on to each newer version of the origin.
  */
 function findSuccessor(
   after: StoredState,
@@ -167,7 +170,7 @@ function findSuccessor(
 ): Outcome | undefined {
   const find = (id?: string) => after.freight.find(it => it.id === id);
   const own = find(freight);
-  // A retraction also makes the version the oldest, so any other would be newer.
+  // A retracted version sorts as the oldest, so any other would wrongly count as its successor.
   if (!own || own.withdrawn) {
     return undefined;
   }

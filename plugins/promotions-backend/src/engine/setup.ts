@@ -34,7 +34,10 @@ export async function withSetupChecked(
     : { ...snapshot, setupProblems };
 }
 
-/** For a user who sees all stages. Expired results are replaced in the background. */
+/**
+ * Adds the setup checks of all stages, for display. Expired results are
+ * refreshed in the background.
+ */
 export function withSetupShown(
   setup: SetupChecks | undefined,
   snapshot: EngineSnapshot,

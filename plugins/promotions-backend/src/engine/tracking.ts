@@ -92,7 +92,10 @@ export function offeredLike(
     .reverse();
 }
 
-/** Excludes artifacts from an earlier configuration of the subscription. */
+/**
+ * Whether two artifacts are versions of the same thing. False for an artifact that an
+ * earlier configuration of the subscription found, for example in another repository.
+ */
 export function isSameLine(a: Artifact, b: Artifact): boolean {
   const repository = (item: Artifact) =>
     item.kind === 'generic' ? undefined : item.repository;

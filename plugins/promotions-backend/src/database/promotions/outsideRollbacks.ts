@@ -4,8 +4,8 @@ import { PipelineChanges } from '../types';
 import { carries } from './promotions';
 
 /**
- * Copies a rollback by hand to the latest release of the version. It stays
- * there unless the version returns without a new promotion.
+ * Records a manual rollback on the latest successful promotion of the version.
+ * That record is cleared only if the version returns without a new promotion.
  */
 export async function saveOutsideRollbacks(
   tx: Knex,
@@ -24,7 +24,8 @@ export async function saveOutsideRollbacks(
         .orderByRaw('finished_at desc, id desc')
         .limit(1);
       if (after) {
-        // Undoing a failed promotion says nothing about an earlier release.
+        // Only if the version is current in the stage. Otherwise the user has undone a
+        // failed promotion, which says nothing about an earlier release of the same version.
         const stay = { ...inStage, freight_id: mark.freight };
         latest.whereExists(tx('stays').where(stay).whereRaw('is_current'));
       }

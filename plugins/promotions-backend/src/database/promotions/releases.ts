@@ -157,7 +157,8 @@ function selectRollbacks(
   const ranBefore = staysOfReturned().whereRaw(
     'stays.left_at <= back.finished_at',
   );
-  // The stay in which the stage verified the freight has been archived.
+  // The freight also ran before if the stage has verified it, and the stay of
+  // that verification has been archived.
   const ranLongAgo = tx('verifications as v')
     .whereRaw('v.pipeline_id = back.pipeline_id')
     .whereRaw('v.freight_id = come.id and v.stage = back.stage')
@@ -177,7 +178,8 @@ function selectRollbacks(
             .orWhere(unrecorded =>
               unrecorded
                 .whereRaw('(come.sort_key, come.id) < (gone.sort_key, gone.id)')
-                // Undoing a rollback is not a return.
+                // Going to older freight is not a rollback if it undoes a
+                // rollback from that freight.
                 .whereNotExists(rollsBack('gone', 'come'))
                 .where(ran =>
                   ran.whereExists(ranBefore).orWhereExists(ranLongAgo),

@@ -24,9 +24,9 @@ export const ADOPTION_PREFIX = 'adopted:';
 
 /** A field that a promotion wrote. */
 export interface WrittenField extends VersionField {
-  /** Whether the steps name it. */
+  /** Whether the configuration of the stage's steps names this field. */
   declared?: boolean;
-  /** Replaces `declared` if the steps name it by this other key. */
+  /** Set instead of `declared` if the steps name the field by another key, such as a list index. */
   declaredKey?: string[];
   /** For a whole file, its hash before the promotion. */
   replacedHash?: string;

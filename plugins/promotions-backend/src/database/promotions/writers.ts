@@ -8,11 +8,11 @@ import { fromJson, fromOptionalJson } from '../sql/rows';
 import { STEPS } from '../steps/steps';
 
 /**
- * Number of promotions, and of tasks, of all pipelines whose steps are
- * searched. A loop between pipelines consists of recent work.
+ * Number of recent promotions, and of recent tasks, whose steps are searched across
+ * all pipelines. Pipelines that trigger each other in a loop show up in recent work.
  */
 const RECENT_WORK = 2_000;
-/** The same for the searching pipeline, however busy the others are. */
+/** The same limit for the pipeline's own work, so that busy pipelines cannot crowd it out. */
 const RECENT_OWN_WORK = 100;
 
 const WORK = [

@@ -189,14 +189,17 @@ export function rejectedAlike(
     .distinct('freight_id');
 }
 
-/** Number of failures per stage. A board shows fewer, and some may be over. */
+/**
+ * Number of failures read per stage. It exceeds the number that a board shows,
+ * because some of them may be resolved.
+ */
 const FAILURES = 22;
 
 export interface FailureRow {
   stage: string;
   /** IDs, separated by commas as in the key of a promotion. */
   freight: string;
-  /** The time of the earliest, if there may be more. */
+  /** The time of the earliest failure read. Null if there are fewer than `FAILURES`. */
   since: number | null;
 }
 

@@ -27,8 +27,8 @@ interface TableDefinition<Item> {
   order?: readonly string[];
   /**
    * Marks the rows as restrictions on promotions, which renaming a component
-   * must not remove. A user needs this permission in a row's stage to leave it
-   * behind in an earlier pipeline.
+   * must not remove. To continue without a row of the earlier pipeline, a user
+   * needs this permission in the row's stage.
    */
   liftPermission?: StagePermission;
 }

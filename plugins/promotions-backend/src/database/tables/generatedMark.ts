@@ -5,8 +5,9 @@ import { fromJson } from '../sql/rows';
 import { PipelineRow } from './pipelines';
 
 /*
- * The reference does not tell whether a pipeline is generated: while a team's
- * first file is invalid, the row has that file's reference and the generated document.
+ * Whether a pipeline is generated must be read from its document, not from its
+ * `ref`. While a team's first file is invalid, the row has the `ref` of that
+ * file, but still has the generated document.
  */
 
 /** Whether the row has a valid document from a file or a template. */

@@ -35,7 +35,7 @@ export interface PipelineRow {
   pass_failing_since?: Millis | null;
   /** When a scan retries the failing pass. */
   pass_retry_at?: Millis | null;
-  /** JSON: the marks of all its documents, past and present. */
+  /** JSON: the identity marks of all its documents, past and present. See `marksOf`. */
   fingerprint: string | null;
   declaration: string | null;
   /** JSON: see `Unchecked`. Pauses automatic promotion. */

@@ -97,8 +97,8 @@ export async function updateTrain(
 }
 
 /**
- * Wakes trains and their undos after a change to a member. The update locks the fenced
- * train's row, so the change is ordered with a user's withdrawal of the train.
+ * Wakes trains and their undos after a change to a member. The update locks the row of the train
+ * in `fence`, so the change cannot run concurrently with a user's withdrawal of that train.
  *
  * @throws TrainChangedError
  */
@@ -140,7 +140,10 @@ export async function countWakeups(
   return row?.wakeups;
 }
 
-/** The counters only grow, so a slow replica cannot erase a change that it has not seen. */
+/**
+ * Marks the first `wakeups` changes of a train as handled. The counters only
+ * grow, so a slow replica cannot mark a change as handled that it has not seen.
+ */
 export async function settleTrain(
   tx: Knex,
   id: string,

@@ -41,7 +41,10 @@ export interface PipelineChanges extends TableChanges {
   resolutions?: Resolution[];
   /** The outcomes of requests for an approval, an override or a merge. */
   outcomes?: Alert[];
-  /** The timeline notifies the failures of other stages. Defaults to all. */
+  /**
+   * The stages whose failures are notified as findings. In other stages, the
+   * timeline entry of a failure triggers the notification. Defaults to all stages.
+   */
   stagesWithFindings?: string[];
   forgeReports?: ForgeReports;
   /** Plans that new approvals, overrides and requests refer to. */

@@ -52,13 +52,16 @@ interface AlertData {
   'stage.rolledBack': undefined;
   'stage.stalled': undefined;
   'stage.unhealthy': undefined;
-  /** A finished notification about a whole train. `end` is the key of the request that it makes, if any. */
+  /**
+   * A rendered notification about a whole train. If it requests an action,
+   * `end` is the key under which the outcome of that request resolves it.
+   */
   'train.notice': {
     kind: NotificationKind;
     notification: NotificationSendOptions;
     end?: string;
   };
-  /** A finished notification, and the IDs of the audiences that receive it. */
+  /** A rendered notification, and the IDs of the audiences that receive it. */
   'system.unavailable': {
     notification: NotificationSendOptions;
     audiences: string[];

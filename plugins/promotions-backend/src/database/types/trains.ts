@@ -24,13 +24,13 @@ export interface StoredMember {
   leftOut?: { by: string; message: string };
   /** Why its promotion could not be requested. */
   refusal?: string;
-  /** The doubt about its release despite which a user has let the train go on. */
+  /** The kind of doubt about its release that a user has accepted, so that the train continues. */
   accepted?: MemberDoubt['kind'];
   /** In an undo, whether the version that it replaces is marked as bad. */
   marks?: boolean;
 }
 
-/** What users have asked of a train, and how far the coordinator has opened it. */
+/** A train: the members that users have requested, and the waves that may start so far. */
 export interface StoredTrain extends TrainFence {
   title: string;
   reason?: string;
@@ -57,7 +57,7 @@ export interface StoredTrain extends TrainFence {
   notified?: { approvals: string[]; stops: string[]; isStopped: boolean };
 }
 
-/** A train as a writer has read it. */
+/** The revision of a train that a writer has read. The write fails if it has changed since. */
 export interface TrainFence {
   id: string;
   revision: number;

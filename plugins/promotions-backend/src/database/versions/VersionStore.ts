@@ -154,7 +154,7 @@ export class VersionStore {
         NEWEST_FIRST,
       );
       const columns = [...Object.values(PLACE), 'left_at'];
-      // A verification has the end of the last stay, which may be archived.
+      // Old stays may be archived, but a verification also stores when the last stay ended.
       const verified = of('verifications').whereNotNull('left_at');
       const former: PlaceRow[] = await tx
         .from(

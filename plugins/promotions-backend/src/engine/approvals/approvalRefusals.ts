@@ -90,7 +90,8 @@ function refusal(
   const declared = snapshot.pipeline.stages.find(({ name }) => name === stage);
   const creator = creatorOf(freight, declared ?? { name: stage }, requestedBy);
   const isRequester = isSelfApproval(gate, vote, requestedBy);
-  // Before a request, the approval may still come to count.
+  // The creator of a version may approve it while no promotion is requested,
+  // because the approval counts if another user then requests it.
   const isOpen = requestedBy === undefined && !isStepApprovalId(gate.name);
   const version = displayVersion(freight);
   const act = isRequester

@@ -79,7 +79,10 @@ export function listApprovers(
   });
 }
 
-/** The approvals of steps and of an undo's members arise one by one, so each is requested on its own. */
+/**
+ * Whether the train requests this approval together with those of its other members. The
+ * approvals of steps and of an undo's members arise one by one, so each is requested separately.
+ */
 export function isRequestedByTrain({
   promotion,
   step,

@@ -72,7 +72,8 @@ export function buildStage(options: {
   const { hidden } = viewer;
   const inStage = <T extends { stage: string }>(items: T[]) =>
     items.filter(item => item.stage === stage.name);
-  // Adopted freight has no run, and that of its predecessor would pass for its own.
+  // Adopted freight has no run. Omit the runs of earlier freight, or the board
+  // would show one as its run.
   const entries = inStage(snapshot.current);
   const runs = entries.some(it => it.adoptedFrom)
     ? snapshot.runs.filter(it => entries.some(entry => isRunOf(it, entry)))

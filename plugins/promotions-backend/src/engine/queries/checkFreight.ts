@@ -24,7 +24,7 @@ interface FreightCheck {
 }
 
 /**
- * Says what speaks against creating freight.
+ * Returns warnings about freight that a caller is about to create, without creating it.
  *
  * @throws the errors that its creation would
  */

@@ -25,7 +25,8 @@ export async function readDiscoveryNotes(
   const excludedVersions = states
     .filter(state => isSubscribed(pipeline, state))
     .flatMap(({ origin, excluded = [] }) => {
-      // What a stage had before its first promotion is a version without a poll.
+      // A baseline exists as a version even if the subscription excludes it, so
+      // do not report it as excluded.
       const adopted = freight
         .filter(it => it.origin === origin && isUnlisted(it))
         .map(it => displayVersion(it));

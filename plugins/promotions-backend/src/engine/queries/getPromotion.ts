@@ -77,7 +77,10 @@ export async function getPromotion(
   };
 }
 
-/** The delivery history also knows returns that the promotion did not record. */
+/**
+ * Returns the freight that a promotion has in effect rolled back, according to
+ * the delivery history, although it was not requested as a rollback.
+ */
 async function unrecordedRollback(
   { store }: PipelineAccess,
   promotion: Promotion,

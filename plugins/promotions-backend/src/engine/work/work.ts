@@ -32,7 +32,10 @@ export interface Work {
   begunAt: string;
   steps: StepRecord[];
   abortRequestedBy?: string;
-  /** It may come from a restored backup, so it must have no side effects. */
+  /**
+   * Set if the work was created before all automation was paused. It may then
+   * come from a restored backup, so it must have no side effects.
+   */
   predatesPause?: boolean;
   /** For a task, the promotion that brought the freight into the stage. */
   promotion?: Promotion;

@@ -69,8 +69,8 @@ async function readFiles(
         output,
       ),
     );
-    // A preview uses placeholders. These files have the real secrets, possibly
-    // in a form that the mask does not recognize.
+    // Hide the diffs of files that may contain secrets. Unlike in a preview, they
+    // have the real values, possibly in a form that the mask does not recognize.
     return files.map(({ repository, path, diff, workDirPath }) =>
       mask.json({
         repository,

@@ -84,7 +84,8 @@ export class DesiredStateObserver {
     const { scopes, abandoned, finished } = options;
     let { fresh = true } = options;
     for (let attempt = 0; attempt < MAX_ATTEMPTS; attempt++, fresh = true) {
-      // Records first: a write that they call complete must be in the head.
+      // Read the records before the branch head, so that the head contains
+      // every write that the records show as complete.
       const records = await this.reader.records(pipelineId);
       if (!records) {
         return true;
@@ -204,7 +205,8 @@ export class DesiredStateObserver {
 
   /** Returns the recent freight of a pipeline, and all that the values name. */
   async freightFor(pipelineId: string, values: string[]): Promise<Freight[]> {
-    // A derived tag begins with its version.
+    // Also look up each value without its suffix, because a tag such as
+    // `1.2.0-arm64` is derived from the version `1.2.0`.
     const revisions = values.flatMap(it => [it, it.replace(/-[^:/]*$/, '')]);
     const read = (snapshot: EngineSnapshot) => {
       requireFreight(snapshot, { revisions });
@@ -316,7 +318,8 @@ export class DesiredStateObserver {
     };
     try {
       const result = await this.reader.read(source, (reader, head) =>
-        // The cache takes an error for a sign of corruption.
+        // Return a terminal error as a result. If it were thrown, the repository
+        // cache would assume that its copy is corrupt, and discard it.
         observe(reader, head).catch(error => {
           if (!isTerminal(error)) {
             throw error;
@@ -384,7 +387,10 @@ async function readEach(reader: PlaceReader, commits: string[]) {
   return readings;
 }
 
-/** A commit by hand can have the values that a promotion only proposed. */
+/**
+ * Removes an abandoned promotion from the records. Otherwise a manual commit
+ * with the values that it only proposed would be attributed to it.
+ */
 function withoutPromotion({ snapshot, steps }: Records, id: string): Records {
   const promotions = snapshot.promotions.filter(it => it.id !== id);
   const isOther = (step: WritingStep) => step.promotionId !== id;

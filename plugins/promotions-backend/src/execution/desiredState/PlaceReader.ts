@@ -46,7 +46,8 @@ export class PlaceReader {
 
   static async open(known: KnownPlace, git: HistoryReader) {
     const writes = await completeWrites(known, git);
-    // Older writes say nothing about fields that the latest one does not have.
+    // Stop at the newest landed write that recorded no fields. It may have changed
+    // any field, so older writes no longer say what the branch should have.
     const end = writes.findIndex(
       ({ commit, values }) => commit && !values?.fields.length,
     );

@@ -62,8 +62,8 @@ interface OutsideCheck {
 }
 
 /**
- * Connects promotions with the desired state. A promotion to a stage that is as
- * Promotions left it makes no request of its own: the clone has the answer.
+ * Checks the writes of promotions against the desired state. If the stage is as Promotions left
+ * it, the promotion's own clone shows that, and no further request to the git host is needed.
  */
 export class PushGuard {
   constructor(
@@ -188,7 +188,10 @@ export class PushGuard {
     await this.#versionCheck(session, index)?.checkMerge(merge);
   }
 
-  /** Outside environments, the document's authors decide what is deployed. */
+  /**
+   * Returns the check that a step writes only the approved version. A stage without an
+   * environment has none, because there the document's authors decide what is deployed.
+   */
   #versionCheck(session: WorkSession, index: number): VersionCheck | undefined {
     return session.plan.stage.environment === undefined
       ? undefined
@@ -267,7 +270,8 @@ export class PushGuard {
     const { pipelineId, plan, promotion, host } = session;
     const isAutomatic = promotion?.trigger === 'policy';
     const isCloned = place.branch === push.clonedBranch;
-    // The clone is no proof if the records are incomplete, or about another branch.
+    // The clone cannot rule out an outside change if the last write has an
+    // incomplete record, or if the clone is of another branch.
     const isUnchecked =
       (isAutomatic && !coversStage(last?.values, plan.stage)) ||
       (last !== undefined && (!last.values?.fields.length || !isCloned));
@@ -352,7 +356,10 @@ async function readChangedFiles({ reader, base, head }: PlannedPush) {
   return [...files.values()].map(({ text }) => text);
 }
 
-/** A copied image is no push: it changes no desired state. */
+/**
+ * Whether no step has published a change yet. Copying an image does not count,
+ * because it changes no desired state.
+ */
 function isFirstPush({ steps, plan, host }: WorkSession): boolean {
   return !steps.some(
     ({ uses, left }, index) =>

@@ -104,7 +104,8 @@ export class VersionCheck {
     await this.#assertApproved(before, after, () =>
       this.#readDeleted(reader, base, head, changed),
     );
-    // A clone of another branch brings its own version along.
+    // If the clone is of another branch, a merge also brings in the version
+    // that the cloned branch already has, so check the whole merge.
     const bases =
       options.branch === push.clonedBranch
         ? []
@@ -150,7 +151,11 @@ export class VersionCheck {
     }
   }
 
-  /** A copied file can have the very version that a rollback is to replace. */
+  /**
+   * Checks the members whose version the push does not write, and returns the origins whose images
+   * stay at another version. Refuses the push if the files keep the version that a rollback must
+   * replace, as a copied file can, or keep another version where the stage last set it.
+   */
   async #checkStale(
     { reader, head }: PlannedPush,
     { isOnlyPush, undeclaredPaths = [] }: PushOptions,

@@ -65,7 +65,8 @@ export function imageEntriesIn(root: unknown) {
 }
 
 /**
- * Follows an image without an entry of its name to the one that stands for it.
+ * Returns the key of the kustomization entry that sets an image. If no entry has
+ * the image's name, finds one that has it in another spelling or as its `newName`.
  *
  * @param written - what a promotion wrote there. If given, an image that has
  * moved is found by this digest, or else by its name and this value.

@@ -81,7 +81,7 @@ export function mentionsIn(path: string, found: FoundValue[]): Mention[] {
       key.length > 0 ? withListedName(key) : [labelOf(path, linePrefix)];
     const id = JSON.stringify([rest.document, own.slice(0, -1)]);
     const record = records.get(id) ?? [];
-    // Lines have no siblings.
+    // Values in the same map form one record. In a text file, each value is its own record.
     records.set(key.length > 0 ? id : String(records.size), record);
     if (!/(^|\s)(#|\/\/)/.test(linePrefix)) {
       record.push({ ...rest, key: own });

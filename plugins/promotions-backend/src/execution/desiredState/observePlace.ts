@@ -111,9 +111,9 @@ export async function observePlace(
 }
 
 /**
- * Whether the versions differ from the stored ones, and no record explains it.
- * The latest write does if the head contains its commit. So does a new version
- * that matches unchanged values, such as the baseline of a first promotion.
+ * Whether the versions differ from the stored ones without an explanation. A difference is
+ * explained if the head contains the commit of the latest write. It is also explained if the
+ * values are unchanged and only match a new version, such as the baseline of a first promotion.
  */
 async function hasUnexplainedVersions(
   { reader, head, stored }: Context,
@@ -136,8 +136,8 @@ async function hasUnexplainedVersions(
 }
 
 /**
- * Whether a promotion of the versions that an outside change has set is yet to
- * land. Until it does, the values are the work of that change.
+ * Whether a running promotion keeps the versions that an outside change has set, and
+ * has not landed yet. Until it lands, the values still count as that outside change.
  */
 function isBeingKept(
   { reader: { known }, finished }: Context,
@@ -154,9 +154,9 @@ function isBeingKept(
 }
 
 /**
- * Returns the versions that an outside change has taken out, or undefined if
- * there is no such change. An edited file or a missing key need not be another
- * version, so they take none out.
+ * Returns the versions that an outside change has replaced, or undefined if
+ * there is no such change. An edited file or a missing key does not prove that
+ * the version is another one, so such a change replaces none.
  */
 function effectOfChange(
   { reader, others }: Context,
@@ -203,8 +203,8 @@ function effectOfChange(
 }
 
 /**
- * After the document has moved its fields, no record says what they should
- * hold. An outside commit counts if they no longer name what was promoted.
+ * Like `effectOfChange`, if no recorded write says what the fields should have, as after the
+ * document has moved them. An outside commit counts if they no longer name the promoted versions.
  */
 function effectWithoutRecord(
   { reader, stored }: Context,
@@ -237,7 +237,8 @@ function isPromotedSince(
   );
   const added = freight.filter(id => !before.includes(id));
   return (
-    // There, a version becomes current because of an outside commit.
+    // In an external stage, a version becomes current through an outside
+    // commit, so being current does not show that it was promoted.
     !stage.external &&
     value === undefined &&
     added.length > 0 &&
@@ -297,7 +298,8 @@ async function newOutsideCommits(context: Context): Promise<OutsideCommit[]> {
       unseen.delete(own);
       continue;
     }
-    // A stage of another name may have written the same field.
+    // Skip a commit of the pipeline's own promotions. It may have been made
+    // under another stage name, and have written the same field.
     if (
       known.snapshot.left?.some(
         it => it.revision === commit.commit && !it.unchanged,
@@ -364,7 +366,8 @@ async function causeOf({
   }
   const atHead = { commit: head, committedAt: new Date().toISOString() };
   const { commit: merge, changeRequest, unchanged } = expected ?? {};
-  // If nothing changed since the promotion's merge, its request was edited.
+  // If the fields have not changed since the promotion's merge, the other
+  // values came with that merge: its pull request was edited.
   if (
     merge &&
     changeRequest &&
@@ -378,7 +381,8 @@ async function causeOf({
     return { ...atHead, author: 'A force push' };
   }
   if (!cause) {
-    // Without an earlier search, the commit may only be very old.
+    // No commit explains the change. After an earlier search, that means a force
+    // push. Without one, the commit may just be older than the searched history.
     const author = stored?.searchedCommit ? 'A force push' : 'Someone';
     return { ...atHead, author };
   }

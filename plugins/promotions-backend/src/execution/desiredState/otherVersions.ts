@@ -153,7 +153,10 @@ export function findOtherVersion(
   );
 }
 
-/** Any software can have the number of a version, so that is not enough. */
+/**
+ * Whether a mention appears to select a version of this pipeline. A matching value
+ * is not enough, because unrelated software can have the same version number.
+ */
 function looksLikeReference(mention: Mention, change: Change): boolean {
   const role: Role = Math.min(mention.role, deployingRole(change.versions));
   const isApprovedMissing = !setsApproved(role, change);
@@ -183,7 +186,10 @@ function replacesVersion(mention: Mention, role: Role, change: Change) {
   );
 }
 
-/** A rollback may keep the bad version running only by swapping two slots. */
+/**
+ * Whether the mention keeps the replaced version in a second slot, as in a blue-green deployment.
+ * A rollback replaces a bad version, so it may keep that in a workload only by swapping the slots.
+ */
 function isBlueGreen(mention: Mention, change: Change): boolean {
   const { isRollback, versions } = change;
   return (

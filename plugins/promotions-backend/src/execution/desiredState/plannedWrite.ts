@@ -87,7 +87,10 @@ export async function readWrite(
   return { ...written, fields };
 }
 
-/** A new image entry replaces the version that its step found in the bases. */
+/**
+ * Sets `replaced` for a new image entry of a kustomization. The entry had no earlier value, so
+ * this uses the version that the image inherited from the bases, which the step has output.
+ */
 function withInherited(field: WrittenField, outputs: unknown[]): WrittenField {
   const { key = [], path, replaced } = field;
   const name = isImageEntry(key) && !replaced && selectorOf(key[1])?.value;

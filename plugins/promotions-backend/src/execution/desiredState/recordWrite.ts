@@ -110,7 +110,8 @@ export async function recordWrite(
     fields: await withReplaced(
       old,
       distinctFields([
-        // Two origins can have the same version number.
+        // Fields of other origins that are unchanged come first and keep their
+        // origin, because two origins can have the same version number.
         ...others.filter(field => isUnchanged(field)),
         ...own,
         ...others,
@@ -126,7 +127,8 @@ export async function withReplaced(
   old: Files,
   fields: WrittenField[],
 ): Promise<WrittenField[]> {
-  // With its value, a new image entry would pass for one that has moved.
+  // Look the fields up without their values. Otherwise a new image entry could be matched to
+  // an existing one with the same value, as if the image had moved (see `withActualEntry`).
   const places = fields.map(it => ({ ...it, value: undefined }));
   const before = await withValues(places, old).catch(() => []);
   return fields.map((it, n) => ({ ...it, replaced: before[n]?.value ?? '' }));
@@ -160,7 +162,8 @@ async function changedReferences(
         )
       : [];
     const candidates = distinctFields(found.slice(0, MAX_FIELDS));
-    // A field is read at its first match, which may be another place.
+    // Reading a field returns its first match in the file, which may not be the place
+    // that was found. Keep only the candidates that read back with their value.
     const read = await withValues(candidates, files);
     const earlier = await withValues(candidates, old).catch(() => []);
     references.push(

@@ -33,7 +33,7 @@ export interface Write extends Pick<
  * Selects the writes to a place, newest first.
  *
  * @param declared - the fields that the stage names now. Those that it named
- * only earlier are no longer its business.
+ * only earlier are omitted from the values.
  */
 export function writesTo(
   place: Omit<WritePlace, 'stage'>,

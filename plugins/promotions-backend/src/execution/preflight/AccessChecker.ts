@@ -55,7 +55,10 @@ interface StageWrites {
 export class AccessChecker {
   /** Keyed by a hash of the document and the entity. */
   readonly #writes = new Cache<StageWrites[]>();
-  /** The last result for a stage's unowned destinations. Once they are written, it is final. */
+  /**
+   * The last result of the check of a stage's unowned destinations. It is final
+   * once the stage has written to all of them.
+   */
   readonly #destinations = new Cache<{
     isFinal: boolean;
     revision?: number;
@@ -109,9 +112,9 @@ export class AccessChecker {
   }
 
   /**
-   * Returns, by stage name, the policies that applied there until a mistake
-   * detached them. That does not block a rollback, which would otherwise lose
-   * its approval.
+   * Returns, by stage name, the policies that applied there until a configuration
+   * mistake, such as an unknown environment, detached them. The mistake does not block
+   * a rollback, so without these policies a rollback would skip their approvals.
    */
   async listRetainedPolicies(
     { pipelineId, pipeline, entity }: AccessSubject,
@@ -173,7 +176,8 @@ export class AccessChecker {
         return selected.length > 0 && reach.files?.(repository, paths);
       };
       const message = findRefusal(group);
-      // The push of a rollback would be refused too, but it needs no task.
+      // A refusal stops a rollback only if it concerns the promotion's own
+      // writes, because a rollback does not depend on the writes of tasks.
       const stopsRollback = Boolean(
         findRefusal(group.filter(it => !it.isTask)),
       );
@@ -229,7 +233,10 @@ export class AccessChecker {
     return problem;
   }
 
-  /** Omits rollbacks that were exempt from this check, which must not open a destination. */
+  /**
+   * Reads the stage's writing steps. Omits rollbacks that were exempt from this check, because
+   * their writes would otherwise make the destination count as allowed for later promotions.
+   */
   async #readOwnWrites(pipelineId: string, stage: string) {
     const { store } = this.options;
     const steps = await store.readWritingSteps(pipelineId, stage);

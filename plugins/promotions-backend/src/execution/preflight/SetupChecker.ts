@@ -9,7 +9,10 @@ import { EngineSnapshot } from '../../engine/administration/rules';
 
 /** How long a result is reused. */
 const MAX_AGE_MS = { healthy: 60_000, withProblems: 15_000 };
-/** Longer while blocked, because the cached result would refuse the user. */
+/**
+ * How long a caller waits for a check. Longer if the previous result blocks the
+ * stage, because after a timeout that result applies, and refuses the user's request.
+ */
 const MAX_WAIT_MS = { ready: 2_000, blocked: 15_000 };
 /** Estimated memory of a check with its promises. */
 const CHECK_BYTES = 400;

@@ -39,7 +39,10 @@ export interface CheckResult {
   problems: Problems | undefined;
   /** Set if the step's own check has run to its end. */
   isComplete?: boolean;
-  /** Why the step may not deploy the pushed files. Unusual layouts can, so it is no problem. */
+  /**
+   * Why the step may not deploy the pushed files. It is not reported in
+   * `problems`, because an unusual layout can still work.
+   */
   fileDoubt?: string;
 }
 
@@ -103,7 +106,8 @@ export async function findProblems(
         signal,
         declaredPushes: () => pushesForTarget(pushes, step.target),
       });
-      // Any earlier step may resolve it: even a new version can generate an object.
+      // Only a problem of the first step blocks. For a later step, an earlier one
+      // may fix it: even pushing a new version can generate a missing object.
       return toResult(found, { blocks: known === all[0] });
     } catch (error) {
       return isTerminal(error)

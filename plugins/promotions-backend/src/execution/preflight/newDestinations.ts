@@ -82,8 +82,8 @@ export function listUnownedDestinations(
   const repositories = [...placesOf.values()].flat().map(it => it.repository);
   const isConfirmed = (pattern: string) =>
     isNamedByGrant(pattern) || coversAnyRepository(pattern, repositories);
-  // Any editor can put a stage into `staging`, by setting `environment` or by
-  // naming one of its resources. So that counts only if it is strict enough.
+  // Any editor can put a stage into `staging`, by setting `environment` or by naming one of
+  // its resources. So a stage in an environment is still checked against all stricter ones.
   const stricter = environments
     .listStricter(environment)
     .filter(it => isProtected(it.name));
@@ -156,9 +156,9 @@ function coversAnyRepository(pattern: string, repositories: string[]): boolean {
 }
 
 /**
- * Finds the stricter environment that may deploy from the destination, although its `owns`
- * does not say so. Its stage may be in another pipeline, and have written the same field.
- * Or it has never promoted to the URL that it owns, which may then be a typo of this one.
+ * Finds a stricter environment that may deploy from the destination, although its `owns` does
+ * not say so. Either one of its stages, in any pipeline, has written the same field, or it
+ * owns a URL to which it has never promoted, and which may be a typo of the destination's.
  */
 export function findUndeclaredOwner(
   { stricter, fields, suspects }: UnownedDestination,

@@ -125,7 +125,8 @@ export class Previewer {
     plan: (snapshot: EngineSnapshot) => Work,
   ) {
     const { access, registry, store } = this.options;
-    // Plan after waiting: only a recent ID keeps the directory from being swept.
+    // Plan only after the wait for a free slot. Planning creates the work's ID,
+    // and the worker removes the directory of a preview whose ID is not recent.
     return this.#limit(async () => {
       const work = await querySnapshot(
         access,

@@ -25,7 +25,10 @@ const MAX_ATTEMPTS = 3;
 const RETRY_DELAY_MS = 1_000;
 const TIMEOUT_MS = 30_000;
 
-/** After a pause, a successor goes first, because it may reuse the pull request. */
+/**
+ * Extra delay before a postponed cleanup, so that the stage's next promotion
+ * runs first after the outage. It may reuse the pull request.
+ */
 const SUCCESSOR_HEAD_START_MS = 5_000;
 
 /** A cleanup that fails in an outage is repeated with these delays, for about two hours. */

@@ -174,7 +174,8 @@ async function runAndRecord(
   await save(session, started);
   throwIfLost(host.halt);
 
-  // An attempt that hangs must time out even while a window is closed.
+  // Waiting for a window or a person can pause the step's timeout. Ignore that
+  // pause here, so that an attempt that hangs still times out.
   const deadline = timesOutAt(withWait(started, undefined, host.now()), limits);
   const outcome = await runAttempt(
     signal =>
@@ -189,7 +190,7 @@ async function runAndRecord(
       graceMs: host.graceMs ?? 5_000,
     },
   );
-  // A lease is kept only while earlier steps are rerun for its owner.
+  // Release the resource leases, unless the step requests a redo or may be part of one.
   const isRedoing =
     outcome.kind === 'result' &&
     (outcome.result.redoFrom !== undefined || isRerunnable(attempt.runner));
@@ -208,7 +209,7 @@ async function runAndRecord(
   }
   throwIfLost(host.halt);
   if (!workDirLost) {
-    // Otherwise record nothing, so that the step restarts as after a crash.
+    // If the directory was lost, record nothing, so that the step restarts as after a crash.
     await record(session, attempt, outcome);
   }
 }

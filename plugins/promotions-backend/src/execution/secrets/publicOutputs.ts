@@ -5,7 +5,7 @@ import { MASK } from './Mask';
 
 type Variables = Record<string, unknown>;
 
-/** Unlike the mask, this is valid wherever text is. */
+/** Replaces secrets before a file is parsed. Unlike `***`, it is valid wherever text is. */
 const PLACEHOLDER = 'hidden';
 
 /**

@@ -222,7 +222,8 @@ export function createStepContext(
       session.steps,
       options.index,
     ) as StepContext<unknown>['state'],
-    // The name stays, because Jobs and branches are found by it.
+    // After a rename, update only the entity ref. The pipeline's name must not
+    // change, because steps find their Jobs and branches by it.
     pipeline: {
       ...facts.pipeline,
       entityRef: host.currentEntityRef?.() ?? facts.pipeline.entityRef,
@@ -314,8 +315,9 @@ export function createStepContext(
         ),
       );
       const held = found.flat();
-      // A later commit can contain the pushed one, and set another version. It may
-      // have reached the git host's replica only during the search.
+      // A later commit can contain the pushed one but set another version, so that
+      // the pushed one no longer counts. If the early read had no result, read again:
+      // the commit may have reached the git host's replica only during the search.
       const isReplaced =
         held.some(isOwn) && (early ?? (await holdsVersions())) === false;
       return isReplaced ? held.filter(commit => !isOwn(commit)) : held;

@@ -77,14 +77,17 @@ export async function checkConfiguredTags(
   }
 }
 
-/** Once the digest is written, the tag matters only in an image without it. */
+/**
+ * Whether an image is referenced by its tag without the digest. Where the
+ * digest is written too, it does not matter whether the tag has moved.
+ */
 function hasUnpinnedImage(mentions: Mention[], { tag, digest }: TaggedImage) {
   return mentions.some(
     ({ role, value, path }) =>
       role === Role.Image &&
       value.includes(tag) &&
       !value.includes(digest) &&
-      // Such as `IMAGE_DIGEST` beside `IMAGE_TAG`.
+      // The digest can also be a separate value, such as `IMAGE_DIGEST` beside `IMAGE_TAG`.
       !mentions.some(
         it => it.path === path && it.role === role && it.value === digest,
       ),

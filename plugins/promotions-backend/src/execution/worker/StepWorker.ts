@@ -38,7 +38,7 @@ export interface StepWorkerOptions extends WorkDependencies {
   leaseMs?: number;
   /** How long running steps may continue at shutdown. Defaults to 5,000. */
   drainMs?: number;
-  /** Set while all automation is paused. Earlier work runs no step. */
+  /** When all automation was paused, if it is. Work that was created earlier runs no step. */
   pausedSince?: string;
   /** Defaults to {@link SWEEP_INTERVAL_MS}. */
   sweepIntervalMs?: number;

@@ -10,9 +10,9 @@ import { save, WorkSession } from '../session/session';
 const POLL_MS = 15_000;
 
 /**
- * Keeps a step from changing anything while its stage or pipeline is missing, or
- * its stage has left the environment that the steps write to.
- * The pass that ends the work may be late, and a renamed pipeline returns.
+ * Keeps a step from changing anything while its stage or pipeline is missing, or its stage has
+ * left the environment that the steps write to. This cannot be left to the pass that ends the
+ * work, which may be late. The step waits instead of failing, because a renamed pipeline returns.
  *
  * @returns whether the step must wait
  */

@@ -96,7 +96,8 @@ async function toHit(
   const { repository, commit } = found;
   const freightOf = (id: string) => snapshot.freight.find(it => it.id === id);
   const origin = freightOf(first)?.origin;
-  // Another origin deploys other artifacts, unless it has overwritten these.
+  // Picks the stage's version of the commit's origin. A version of another origin
+  // deploys other artifacts, so it is relevant only if it has overwritten that one.
   const relevantOf = (stage: Stage, ids: string[]) => {
     const overwritten = overwrittenFreight(stage, snapshot.current, freightOf);
     const isOwn = (id: string) => (freightOf(id)?.origin ?? origin) === origin;

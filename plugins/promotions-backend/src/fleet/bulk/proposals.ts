@@ -57,7 +57,7 @@ export function proposePromotion(context: StageContext): Proposal {
     : proposal;
 }
 
-/** Explains why a suggestion needs a decision about that one component. */
+/** Returns why the suggested promotion cannot be part of a bulk action, if it cannot. */
 function whyNotInBulk({ snapshot, stage }: StageContext, decision: Decision) {
   const train = findMembership(snapshot, stage.name);
   if (train) {
@@ -65,11 +65,13 @@ function whyNotInBulk({ snapshot, stage }: StageContext, decision: Decision) {
   }
   const members = memberDecisions(decision);
   const failures = stageFailures(snapshot, stage);
-  // Same rule as for policies: one new member may fix the others.
+  // As for policies, a set counts as failed only if all of its members have
+  // failed, because one new member may fix the others.
   if (members.every(own => failures.some(it => it.freight === own.freight))) {
     return "This version failed in this stage. To retry, promote it from the component's tab.";
   }
-  // The stage suggests no other version that the table excludes from bulk actions.
+  // Of the objections that `EFFECTS` excludes from bulk actions, a suggested
+  // version can only have this one, so one message is enough.
   return members
     .flatMap(({ warnings = [] }) => warnings)
     .some(it => EFFECTS[kindOfWarning(it)].bulk === 'no')

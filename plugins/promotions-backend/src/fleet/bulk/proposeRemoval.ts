@@ -30,7 +30,7 @@ export function proposeRemoval(
   const offered = new Set<string>();
   return snapshot.freight.flatMap((freight): Proposal[] => {
     const { id } = freight;
-    // Until git drops it, a sync brings back a version that no target runs.
+    // A version that no target runs still counts while git has it, because a sync restores it.
     const isPromoted = snapshot.current.some(
       it =>
         it.stage === stage &&

@@ -7,10 +7,11 @@ import {
 const LABELS = { autoPromotion: 'promotion', autoRollback: 'rollback' };
 
 /**
- * Reports the settings of a policy that other policies decide.
+ * Warns of the settings of a policy that have no effect, because other policies take precedence.
  *
  * @param matched - the rules of each stage that the policy matches
- * @param minStages - Optional. Defaults to all, because exceptions are common.
+ * @param minStages - the number of stages in which a setting must be overruled. Defaults to all,
+ * because exceptions for single stages are common.
  */
 export function overruledWarnings(
   policy: Policy,

@@ -2,8 +2,8 @@ import { addTally, emptyTally } from '../../planner/delivery/figures';
 import { StageTally } from '../../database/delivery/DeploymentStore';
 
 /**
- * A sum that counts a release once, although several pipelines have observed it.
- * Each subject counts in the first pipeline that adds it, as often as that released it.
+ * A sum that counts a release once, even if several pipelines have observed it. The releases
+ * of a subject (see `listSubjects`) count only in the first pipeline that adds that subject.
  */
 export class DistinctTally {
   readonly sum = emptyTally();

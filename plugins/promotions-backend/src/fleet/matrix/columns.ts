@@ -44,8 +44,8 @@ export function listStageColumns(
 }
 
 /**
- * Moves each environment behind those that usually precede it. The average is not
- * enough: `dev` is halfway through `dev, prod`, and so later than the second of five stages.
+ * Moves each environment behind those that usually precede it. The average position is not enough:
+ * `dev` has position 1/2 in `dev, prod`, which sorts after the second of five stages (2/5).
  */
 function sortUpstreamFirst(
   names: string[],

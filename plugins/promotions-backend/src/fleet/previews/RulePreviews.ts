@@ -178,7 +178,8 @@ export class RulePreviews {
         const matched = matchingStages(scope, entity, stages);
         reach.add(pipeline, matched);
         all.push(...stages);
-        // The matrix fills a gap in a column with a stage of another environment.
+        // List the stages that a user may expect to match but that do not, because the matrix
+        // can show a stage of another environment in an empty cell of this one's column.
         matchingStages(anywhere, entity, stages)
           .filter(
             it =>

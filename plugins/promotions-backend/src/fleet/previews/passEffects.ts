@@ -83,7 +83,8 @@ function kindOf(
   all: Promotion[],
 ): Effect['kind'] | undefined {
   if (before?.phase !== 'Running') {
-    // It starts as soon as the worker has closed the earlier pull request.
+    // A promotion that supersedes another counts as starting, because it starts
+    // as soon as the worker has closed the earlier pull request.
     const isNext =
       after.phase === 'Pending' &&
       all.some(it => supersededBy(it) === after.id);

@@ -28,7 +28,8 @@ export async function toFacetFilters(
     { entityRef: await caller.readableEntities() },
   ];
   if (domain) {
-    // A system can move to another domain without a change to its components.
+    // Look up the domain's systems now, because a system can move to another
+    // domain without a change to the stored rows of its components.
     all.push({
       domain,
       system: domain.length > 0 ? await relations.systemsIn(domain) : [],

@@ -143,7 +143,8 @@ function projectStage(
       .filter(({ id }) => ids.includes(id))
       .map(item => ({ freight: item.id, version: freightVersion(item) }));
   const facts = stageFacts(source, stage);
-  // A pass changes the pipeline when time alone changes a finding.
+  // The stored findings do not go stale with time: when time alone changes one,
+  // a pass changes the pipeline, and the row is rebuilt.
   const findings = draftFindings(facts, now);
   const fields = matrixFields(findings);
   const { promotion, lastSuccess, overwritten } = facts;

@@ -135,7 +135,7 @@ const policySchema = z
         message: 'has no effect without autoPromotion: true in the same policy',
       });
     }
-    // They may stay in a policy while its `autoPromotion` is false.
+    // Unlike `maxAutoChange`, these keys are also accepted with `autoPromotion: false`.
     for (const key of [
       'allowIdleUpstream',
       'allowUnwatchedUpstream',
@@ -178,8 +178,8 @@ const policySchema = z
 
 const freezeSchema = z.strictObject({
   ...scope,
-  // Stage names have no capitals, commas or spaces, so the meaning is clear.
-  // Policies only get a warning: a correction could enable automatic promotion.
+  // Stage names have no capitals, commas or spaces, so `Prod, QA` is corrected to `prod` and
+  // `qa`. Policies only get a warning, because a correction could enable automatic promotion.
   stages: scope.stages.transform(patterns => {
     const names = patterns
       .join(',')

@@ -12,9 +12,9 @@ import {
 const KIND_BY_SOURCE = { image: 'image', chart: 'chart', git: 'commit' };
 
 /**
- * Refuses a version that has only some of the artifacts of its origin, because the
- * steps expect all. One that has none is pushed instead of them, such as the image
- * of a subscribed repository.
+ * Refuses a version that has only some of the artifacts that its origin subscribes to,
+ * because the steps expect all. A version with none of them is accepted: it has other
+ * artifacts instead, such as the image that was built from a subscribed repository.
  *
  * @throws InputError
  */
@@ -41,8 +41,9 @@ export function assertComplete(
 }
 
 /**
- * An image or a chart may come from a mirror. A commit must be of a subscribed
- * repository, because an image's labels add that of its source.
+ * Counts the artifacts of a kind. An image or a chart counts from any repository,
+ * because it may come from a mirror. A commit counts only from a subscribed
+ * repository, because an image's labels also add the commit that it was built from.
  */
 function countArtifacts(
   artifacts: Artifact[],

@@ -395,7 +395,8 @@ export async function findOrBuildFreight(
   creation: Pick<Freight, 'createdAt' | 'createdBy'>,
 ): Promise<CreateFreightResult & { isCompleted?: boolean }> {
   const { pipelineId, pipeline } = snapshot;
-  // After a caller's first version, sightings would create no more.
+  // A generated pipeline gets its versions from deployment reports. Reports create
+  // no more versions once a caller has created one; see `freightOfUnknown`.
   if (pipeline.generated) {
     throw new ConflictError(
       'Cannot create a version: this pipeline is generated from annotations, and only shows what is deployed. Add a pipeline document first.',
@@ -430,7 +431,8 @@ export async function findOrBuildFreight(
     await assertAliasIsFree(access, pipelineId, request.alias);
   }
   const key = originKey(snapshot.pipeline, origin);
-  // Discovery saves its state afterwards, and combines only offered artifacts.
+  // Discovered freight is never withdrawn, because it has only artifacts that the source offers
+  // now. The tracked artifacts would be outdated, because discovery saves them afterwards.
   const tracked =
     creation.createdBy === `origin:${origin}`
       ? []
@@ -503,7 +505,10 @@ async function trackedArtifacts(
     .flatMap(({ tracked = [] }) => tracked);
 }
 
-/** A tag may have moved since a version of the pipeline recorded its digest. */
+/**
+ * Refuses an image whose tag points to another digest, unless a version of the pipeline
+ * already has that tag and digest. In that case, the tag has been moved since.
+ */
 function assertKnownImage(
   { freight }: PipelineSnapshot,
   { image: { repository, tag, digest }, actual }: TagMismatch,

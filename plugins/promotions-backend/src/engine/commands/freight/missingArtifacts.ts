@@ -29,8 +29,8 @@ export interface LookupResults {
 }
 
 /**
- * Lists the artifacts that are no longer awaited. A source that refuses the lookup
- * would never report the push, so it stops nothing. An outage changes nothing.
+ * Lists the artifacts to stop waiting for: those that exist, and those whose source refuses
+ * the lookup and so would never confirm the push. After a temporary error, the wait continues.
  */
 function listSettled({ found, failed = [] }: LookupResults): Artifact[] {
   return [

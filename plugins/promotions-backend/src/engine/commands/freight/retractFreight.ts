@@ -46,7 +46,7 @@ export async function retractFreight(
       });
       return { next, result: undefined };
     },
-    // Freight of any age can now replace it.
+    // Read all freight, because the version that takes its place can be of any age.
     { partial: false },
   );
 }

@@ -37,7 +37,7 @@ export function findSameVersion<F extends Freight>(
     item => missingIn(item, artifacts).length === 0,
   );
   if (complete.length > 0) {
-    // A tag that has had several images does not identify one of them.
+    // Several matches mean that a tag without a digest is ambiguous, so none is chosen.
     return complete.length === 1 ? complete[0] : undefined;
   }
   const isConfirmed = (artifact: Artifact) =>
@@ -76,7 +76,10 @@ function isCovered(artifacts: Artifact[], others: Artifact[]): boolean {
   });
 }
 
-/** The commit of an image or chart has its name. See `withBuiltFrom`. */
+/**
+ * Whether the commit is the source of one of the images or charts. Such a commit
+ * is named after the artifact that was built from it. See `withBuiltFrom`.
+ */
 function isSourceCommit(commit: Artifact, builds: Artifact[]): boolean {
   return (
     commit.kind === 'commit' &&

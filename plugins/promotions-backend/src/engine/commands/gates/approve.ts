@@ -186,7 +186,10 @@ export async function approve(
   );
 }
 
-/** Says what the pass has done to the running promotion that was rejected at a time. */
+/**
+ * Returns a sentence on whether the rejection made at `at` has aborted a
+ * running promotion. Empty if it affects none.
+ */
 function outcomeOf(at: string, snapshot: EngineSnapshot): string {
   const rejected = snapshot.promotions.find(
     it => it.phase === 'Running' && firstObjection(snapshot, it)?.at === at,

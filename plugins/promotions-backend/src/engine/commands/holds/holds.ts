@@ -45,7 +45,8 @@ export function holdAfter(
   if (isVerification && !rollback) {
     return snapshot;
   }
-  // Without automatic promotion, a hold only marks an automatic rollback.
+  // Without automatic promotion, no hold is needed. One that an automatic
+  // rollback has left is lifted by the next promotion that is not a rollback.
   if (!hasAutoPromotion(snapshot, stage)) {
     return existing && !isManualHold(existing) && !rollback
       ? resume(snapshot, key, actor, now)
@@ -95,8 +96,8 @@ export function holdAfter(
       ...(isRecovery && { after: earlier ?? 'rollback' }),
     });
   }
-  // A request that waits may never start, and an outside change stays protected
-  // until the promotion has overwritten it.
+  // Keep the hold if the request has to wait, because it may never start. Also keep
+  // it if it protects an outside change, which the promotion has not overwritten yet.
   return lifted.holds.length === snapshot.holds.length ||
     decision.verdict !== 'Eligible' ||
     whyProtected(snapshot, stage)

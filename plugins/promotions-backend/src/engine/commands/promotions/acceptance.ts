@@ -82,7 +82,10 @@ function checkVerdict(
   };
 }
 
-/** Such a request is queued, so that a job may push its image after it has requested the promotion. */
+/**
+ * Whether the request waits only for missing artifacts. It is then always
+ * queued, so that a CI job can request the promotion before it pushes the image.
+ */
 function awaitsOnlyArtifacts(decision: Decision): boolean {
   return memberDecisions(decision)
     .flatMap(({ requirements }) => requirements)
@@ -124,7 +127,8 @@ function goesBackUnconfirmed(
   if (goal.kind === 'promoteOrReturn' && !goal.marksReplaced) {
     return rollback !== undefined;
   }
-  // A rollback without `from` keeps a revert, or retries a request that was confirmed.
+  // A rollback with an empty `from` needs no confirmation: it keeps a version
+  // that was already reverted to, or retries a request that was confirmed.
   return rollback !== undefined && rollback.from.length > 0;
 }
 

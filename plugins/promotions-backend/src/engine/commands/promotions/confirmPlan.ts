@@ -42,7 +42,7 @@ export function confirmPlan(
     requestedBy: actor.ref,
     trigger: actor.kind,
     planDigest: planDefinition(stage).digest,
-    // The same write binds it again if it still has to wait.
+    // If the promotion still has to wait, the same write binds it to the current plan.
     boundPlan: undefined,
   };
   const promotions = snapshot.promotions.map(item =>

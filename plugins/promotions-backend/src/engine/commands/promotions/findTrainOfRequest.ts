@@ -10,8 +10,8 @@ import {
 import { ResolvedSubmission } from './submission';
 
 /**
- * Returns the train that a new promotion belongs to. Whoever requests or retries a
- * member's version gets that member, with its turn.
+ * Returns the train that a new promotion belongs to. If a caller requests or retries the version
+ * that a train has for the stage, the promotion joins that train and waits for its wave.
  *
  * @throws ConflictError for another version, unless it is confirmed or a rollback
  */

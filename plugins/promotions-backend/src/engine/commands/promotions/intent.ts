@@ -102,7 +102,8 @@ export function toConfirmationIntent(pending: Promotion): PromotionIntent {
     with: others.length > 0 ? others : undefined,
     rollback: isRollbackPromotion(pending) || undefined,
     mark: markedBy(pending).length > 0,
-    // A removal after the request would have stopped it, so its requester has accepted any other.
+    // Accept a version that was removed at source. A removal after the request would have
+    // stopped the promotion, so this one came earlier, and the requester has accepted it.
     force: true,
     request: true,
     requestOverride: true,

@@ -57,7 +57,8 @@ export function joinPromotion(submission: ResolvedSubmission, open: Promotion) {
       open.phase === 'Pending'
         ? startDespiteUpstream(planned, open.id, submission)
         : before;
-    // A new requester of a promotion that keeps waiting starts and overrides nothing.
+    // If only the requester changes and the promotion keeps waiting, the
+    // request starts and overrides nothing, so it skips the checks below.
     const isOnlyTakenOver =
       renewal.kind === 'takenOver' &&
       overridden === before &&
@@ -66,13 +67,13 @@ export function joinPromotion(submission: ResolvedSubmission, open: Promotion) {
     if (next === before || isOnlyTakenOver) {
       return { outcome: 'existing', promotion: open, next };
     }
-    // A plan that confirms a set covers all of its members.
+    // A request that confirms the plan has reviewed every member, so it need not name the set.
     if (planned === renewal.next) {
       assertWholeSet(submission, open);
     }
     assertNoUnwantedRollback(submission, open);
 
-    // A new request would not find the promotion in its way.
+    // Check the request as if it were new, so the open promotion must not count as a conflict.
     const promotions = next.promotions.filter(({ id }) => id !== open.id);
     // Confirming a plan says that the promotion should keep waiting, like `request`.
     const keepsWaiting = planned !== renewal.next && overridden === before;
@@ -83,7 +84,7 @@ export function joinPromotion(submission: ResolvedSubmission, open: Promotion) {
       { ...next, promotions },
       decision,
     );
-    // A rollback that was called off has lost its pause, and gets it back.
+    // Calling off a rollback has lifted its hold. Restore the hold if the rollback is confirmed.
     const revived =
       renewal.kind === 'confirmed' && open.rollback?.calledOff ? members : [];
     return {

@@ -101,7 +101,8 @@ export function startDespiteUpstream(
   const isWaiting = isPending
     ? request.awaitsUpstream
     : isMergeAwaitingUpstream(promotion);
-  // A job that merely runs again has not seen the failure, and neither has a request that is willing to wait.
+  // Only a deliberate request continues despite the failure in the earlier stage. A CI job that
+  // runs again has not seen that failure, and neither has a caller that is willing to wait.
   const isDeliberate =
     (isPending && actor.kind === 'person' && intent.ifWaiting === 'refuse') ||
     intent.ifWaiting === 'confirm' ||

@@ -237,7 +237,10 @@ function withMembership(
   };
 }
 
-/** A renamed stage has taken its promotions along, and has left its membership behind. */
+/**
+ * Withdraws the train's pending promotions in a stage. After a rename, promotions have the
+ * stage's new name while the membership has the old one, so the current name is looked up.
+ */
 function withdrawMember(
   snapshot: EngineSnapshot,
   {
@@ -256,7 +259,7 @@ function withdrawMember(
           it.stage === name &&
           it.phase === 'Pending',
       )
-      // An undo can follow the rollback of a user or a policy, which is not its own to withdraw.
+      // An undo may be waiting for a rollback that a user or a policy requested. Keep that one.
       .filter(it => !train.undoOf || it.rollback?.undo)
       .reduce(
         (next, promotion) => withAbort(next, promotion, actor, now),

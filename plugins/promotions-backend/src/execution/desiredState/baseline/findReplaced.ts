@@ -38,7 +38,8 @@ export function findReplaced(
   if (isNamed(release)) {
     return undefined;
   }
-  // A tag can name the commit of its build, without identifying it.
+  // Skip a commit that the old value does not identify: a tag can mention the commit
+  // of its build without identifying it. Every other artifact must be identified.
   const artifacts = all.flatMap(it => {
     const earlier = earlierArtifact(it);
     return earlier || it.artifact.kind !== 'commit' ? [earlier] : [];
@@ -103,7 +104,7 @@ function earlierArtifact({
   field,
   replaced,
 }: Replacement): Artifact | undefined {
-  // The artifact would show the value to every reader.
+  // Every reader of the pipeline can see an artifact, so do not build one from a private value.
   if (!isPublicValue({ ...field, value: replaced })) {
     return undefined;
   }

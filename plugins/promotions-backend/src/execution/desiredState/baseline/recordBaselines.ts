@@ -81,7 +81,8 @@ export async function recordBaselines(
     const byTarget = new Map<string | undefined, WrittenField[]>();
     for (const { write, step } of landed) {
       if (write.promotionId === first.write.promotionId && !write.unchanged) {
-        // Spare every later observation a read of git.
+        // Once a baseline exists, use the stored fields, so that later
+        // observations do not read git.
         const all = hasBaseline
           ? step.record!.fields
           : await fieldsOf(write, step);
@@ -98,7 +99,10 @@ export async function recordBaselines(
   }
 }
 
-/** Whether the real first promotion is archived. */
+/**
+ * Whether the stage had a release before this one. Then this is not the first
+ * promotion: the real one has been archived.
+ */
 function hasEarlierRelease(
   { freight }: EngineSnapshot,
   { stage, release, write }: FirstRelease,
@@ -113,7 +117,10 @@ function hasEarlierRelease(
   );
 }
 
-/** Whether a target had no version, or one that the stage has a record of. */
+/**
+ * Whether a target needs no new baseline: it had no version before the first
+ * promotion, or the stage already has a record of that version.
+ */
 function isBaselineDecided(
   { freight }: EngineSnapshot,
   { stage, release }: FirstRelease,

@@ -18,7 +18,7 @@ export async function findMatches(
     noext: true,
     braceExpandMax: 100,
   });
-  // Expanding braces can join names.
+  // Check the expanded patterns too: expanding braces can put more wildcards into one name.
   glob.globSet.forEach(checkWildcards);
   const matches: string[] = [];
   const visit = async (folder: string) => {

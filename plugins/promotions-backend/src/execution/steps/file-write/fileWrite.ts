@@ -24,7 +24,8 @@ export const fileWriteRunner = createStepRunner({
   uses: 'file-write',
   description: 'Creates or overwrites a text file',
   writes: () => 'files',
-  // Such a secret can span several values, of which an update may replace one.
+  // A secret with whitespace or a comma can be parsed as several values. If a
+  // later step updates one of them, the mask no longer recognizes the rest.
   keepsSecretsIntact: (_, secrets) =>
     !secrets.some(secret => /[\s,]/.test(secret.trim())),
   secretFields: ['content'],

@@ -16,7 +16,7 @@ export const updateDeclarations = {
         below,
       })),
     ),
-  // A key path is split at its dots.
+  // A secret in a key may not stay in one piece, because a key path is split at its dots.
   keepsSecretsIntact: (config, secrets) =>
     !entriesOf(config).some(([key]) => secrets.some(it => key.includes(it))),
 } satisfies Partial<StepRunner>;

@@ -8,7 +8,10 @@ import { FileFormat, FileNode, rootOf, unescape } from './fileTree';
 
 const NAME = /[\w.-]+/.source;
 const START = /^[ \t]*(?:export[ \t]+)?/.source;
-/** The spaces after it belong to a comment if the value is empty. */
+/**
+ * The `=` or `:` after a name. Includes the following spaces only if a value
+ * follows, because otherwise they belong to a comment.
+ */
 const SEPARATOR = /[ \t]*(?:=|:(?=[ \t]+[^\s#]))(?:[ \t]+(?=[^\s#]))?/.source;
 const QUOTED = /("(?:[^"\\]|\\[^])*"|'[^']*'|`[^`]*`)(?=[ \t]*(?:#|$))/.source;
 const UNQUOTED = /(?:[^ \t\r\n]|[ \t]+(?=[^\s#]))*/.source;

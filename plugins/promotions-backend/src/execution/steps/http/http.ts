@@ -147,7 +147,8 @@ export const httpRunner = createStepRunner({
     const url = redactUrl(context.withoutSecrets(options.url));
     const request = `${options.method} ${url}`;
     const send = secretSafeFetch(outbound, context.withoutSecrets);
-    // In a task, an error is a result, and waiting would delay a rollback.
+    // Only a promotion keeps polling through temporary errors. In a task, an
+    // error is the test's result, and waiting would delay a rollback.
     const polls = isPolling(options) && !context.task;
     const isRead = options.method === 'GET' || options.method === 'HEAD';
     let response: OutboundResponse;
@@ -180,7 +181,10 @@ export const httpRunner = createStepRunner({
   },
 });
 
-/** Aborts a little after the signal, so that a job that starts is recorded. */
+/**
+ * Returns a signal that aborts a little later. A request that starts a job can
+ * then still receive its response, so that the job is recorded.
+ */
 function delayed(signal: AbortSignal): AbortSignal {
   const controller = new AbortController();
   const abort = () => controller.abort(signal.reason);

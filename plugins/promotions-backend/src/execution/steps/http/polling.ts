@@ -68,7 +68,8 @@ export function pollResult(
     };
   }
   if (result.terminal) {
-    // An error response says nothing about the job, even if it fails the step.
+    // Set `jobFailed` only for an expected status. An error response can fail
+    // the step, but does not show that the remote job has failed.
     return isOrdinary
       ? { ...result, output: { ...result.output, jobFailed: true } }
       : result;

@@ -143,8 +143,9 @@ function selectEntries(
   const entriesOf = (use: TracedUse) =>
     use.entries.map(index => entries[index]);
   const own = traced.flatMap(entriesOf).find(it => it.name === image.name);
-  // Beside the image's own entry, one that renames to it is a pin, such as the
-  // stable half of a canary. Unless the files are complete, `own` may be unused.
+  // If the image has its own entry, another entry that renames to the image is a
+  // deliberate pin, such as the stable half of a canary. If not all files are known,
+  // `own` may be unused, so the other entry is a pin only if the two versions differ.
   const isPin = (use: TracedUse) => {
     const versioned = entriesOf(use).findLast(hasVersion);
     return (
@@ -173,7 +174,10 @@ function haveDifferentVersions(a: Manifest = {}, b: Manifest = {}): boolean {
   return hasVersion(a) && hasVersion(b) && `${a[field]}` !== `${b[field]}`;
 }
 
-/** Includes versions that a later entry overrides, so that none goes stale. */
+/**
+ * Returns the names of the entries that set the version of a use. Includes
+ * those that a later entry overrides, so that none keeps an old version.
+ */
 function decidingNames(use: TracedUse, entries: Manifest[]): string[] {
   const matched = use.entries.map(index => entries[index]);
   const versioned = matched.filter(hasVersion);
