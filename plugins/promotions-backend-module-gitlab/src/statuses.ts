@@ -115,7 +115,8 @@ async function readPipelines(api: ForgeApi, sha: string): Promise<Pipeline[]> {
       { pages: 1, perPage },
     );
   const newest = await list();
-  // A frequent schedule must not push the others off the page.
+  // Scheduled pipelines can fill the only page that is read, so a full page
+  // needs a second request for the pipelines of pushes.
   const pushes = newest.length < perPage ? [] : await list({ source: 'push' });
   return [
     ...newest,

@@ -144,7 +144,8 @@ export const promotionsModuleKubernetes = createBackendModule({
         let annotated: AccessRule | undefined;
         const selection = readWorkloadSettings(config);
         if (selection) {
-          // An account that is added for one team's namespaces must not end the other teams' boards.
+          // Prefer the Kubernetes plugin's shared account. A credential of Promotions may cover
+          // only one team's namespaces, and adding it must not break the other teams' boards.
           const asPlugin = new Clusters(services, {
             ...settings,
             prefersSharedAccount: true,

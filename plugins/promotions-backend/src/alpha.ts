@@ -14,7 +14,10 @@ export {
 } from '@backstage/backend-plugin-api/alpha';
 export { policyExtensionPoint } from '@backstage/plugin-permission-node/alpha';
 
-/** An alpha export before version 2 of its package. */
+/**
+ * Read from both entry points, because `@backstage/plugin-catalog-node` exports
+ * it from `/alpha` before version 2.
+ */
 export const { catalogProcessingExtensionPoint } = {
   ...(catalogAlpha as object),
   ...catalog,

@@ -163,7 +163,8 @@ export class KustomizationCopy {
       return this.#addPlugins(reference, isInline, file);
     }
     if (kind === 'patch' && isInline) {
-      // Kustomize loads invalid text as a path; the comment keeps it relative.
+      // Kustomize treats text that is not a valid patch as a path. With a YAML
+      // comment in front, that path is always relative.
       return `#\n${reference}`;
     }
     if (kind === 'source') {
@@ -241,7 +242,8 @@ export class KustomizationCopy {
     const isMoved =
       rename ||
       relativeTo(file, path).startsWith('../') ||
-      // Must not replace or join a checked kustomization.
+      // Under its own name, the file could overwrite a checked kustomization or
+      // be loaded next to one.
       /^kustomization(\.ya?ml)?$/.test(fold(name));
     const target = isMoved
       ? this.#addedPath(file, rename ? 'values.yaml' : name, path)

@@ -111,7 +111,8 @@ export async function mapReferences(
         await mapReferences(inner, fields[fold(key)], replace),
       ]);
     } else if (key !== '<<') {
-      // A quoted `<<` is no field, but could be merged when it is parsed again.
+      // Keep other keys, but drop a quoted `<<`. Kustomize could parse it as a
+      // YAML merge key, and so load the unchecked references below it.
       entries.push([key, inner]);
     }
   }

@@ -59,7 +59,7 @@ function identityOf(document: string): z.output<typeof identity> {
       load(document, { schema: FAILSAFE_SCHEMA, json: true }),
     );
   } catch {
-    // The name of the file is all that depends on it.
+    // Tolerate a document that cannot be parsed, because only its file name depends on the result.
     return identity.parse({});
   }
 }

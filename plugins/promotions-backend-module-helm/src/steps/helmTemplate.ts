@@ -42,7 +42,8 @@ export function createHelmTemplateRunner(tools: Tools) {
         render(tools, context, sandbox),
       );
       const output = await layOut(manifests, config);
-      // The `helm` layout leads back into the chart if `outPath` is its parent.
+      // Check each file too. The `helm` layout writes to a directory named after the
+      // chart, which can be the chart itself if `outPath` is its parent.
       for (const name of typeof output === 'string' ? [] : output.keys()) {
         const outPath = `${config.outPath}/${name}`;
         await checkOutPath(workDir, { path: config.path, outPath });
@@ -144,7 +145,7 @@ function setArgument({
 }: HelmTemplateConfig['setValues'][number]): string {
   const text = String(value);
   if (literal) {
-    // `--set-literal` would ignore the escapes in the key.
+    // Escape the value for `--set-string`, because `--set-literal` ignores escapes in the key.
     return `--set-string=${key}=${text.replace(/[\\,{]/g, '\\$&')}`;
   }
   const escaped = /^\{[^{}]*\}$/.test(text)

@@ -57,7 +57,7 @@ export function createHelmUpdateChartRunner(tools: Tools) {
       );
       const updated = charts.reduce(withVersion, declared);
       const locked = updated.dependencies.map((dependency, index) =>
-        // A local chart has only the version that is in the clone.
+        // Ignore the lock for a local chart, because only the version in the clone is available.
         !lock ||
         dependency.repository.startsWith('file://') ||
         charts.some(chart => isSameChart(chart, dependency))
@@ -96,7 +96,7 @@ export function createHelmUpdateChartRunner(tools: Tools) {
         }));
         const digest = lockDigest(updated.dependencies, dependencies);
         if (digest !== lock?.digest) {
-          // The start time is the same when the step is replayed.
+          // Use the step's start time, so that a replay of the step writes the same lock file.
           const content = {
             dependencies,
             digest,

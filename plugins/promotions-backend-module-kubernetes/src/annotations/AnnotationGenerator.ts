@@ -125,8 +125,9 @@ export class AnnotationGenerator implements PipelineGenerator<Member[]> {
 }
 
 /**
- * Only the table's last stage is production, or a component's only stage if no row
- * names it. The last stage that a component happens to have may be `test`.
+ * Returns the stages that count as production: the last stage of the table, or
+ * a component's only stage if no row names it. The component's own last stage
+ * is not enough, because that may be `test`.
  */
 function findFinalStages(staged: Member[], rows: StageRow[]): string[] {
   const table = [...new Set(rows.map(it => it.name))];

@@ -29,7 +29,10 @@ import {
 
 const MAX_LISTED_REFUSALS = 10;
 
-/** An uninstalled production must not leave a green board, and a retired stage must not stay for ever. */
+/**
+ * How long a member is kept after its workloads were deleted. Dropping it at once would leave
+ * a green board after production is uninstalled. Keeping it forever would show retired stages.
+ */
 const KEEP_MISSING_MS = 24 * 60 * 60_000;
 
 /** Finds what the annotations of the Kubernetes plugin select. The workloads of one namespace are one member. */
@@ -115,7 +118,10 @@ export class KubernetesSource implements MemberSource {
     };
   }
 
-  /** A name without a wildcard is kept, so that its first request reports a misspelling. */
+  /**
+   * Lists the clusters that the configured patterns select. A name without a wildcard is included
+   * even if Backstage does not list it, so that its first request reports a misspelling.
+   */
   async #listClusters() {
     const { clusters: patterns } = this.settings;
     let problem: string | undefined;
@@ -243,7 +249,10 @@ export class KubernetesSource implements MemberSource {
     return STAGE_LABEL.test(key) || this.#tableLabels.includes(key);
   }
 
-  /** Ignores the changes of a release or an autoscaler, because each call plans all pipelines again. */
+  /**
+   * Calls the listener if a workload changed in a way that affects generation. Ignores
+   * new tags and replica counts, because each call plans all pipelines again.
+   */
   #notify(cluster: string, ...states: Array<WorkloadState | undefined>) {
     const [before, after] = states.map(it => {
       if (

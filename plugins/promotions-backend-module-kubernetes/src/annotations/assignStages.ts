@@ -7,7 +7,10 @@ import { StageRow } from './settings';
 /** The stage of a component's only Application, if it matches no row. */
 export const ONLY_STAGE = 'live';
 
-/** Previews often have the label or the namespace of a stage. */
+/**
+ * Words that mark a preview Application. Previews are excluded by name, because
+ * they often have the label or the namespace of a real stage.
+ */
 const PREVIEW_WORDS = ['pr', 'mr', 'preview'];
 
 export const STAGE_LABEL = /(^|\/)(env|environment|stage)$/;
@@ -54,7 +57,8 @@ export function assignStages(
   );
   const staged = members.filter((_, n) => own[n]);
   return members.map((member, index) => {
-    // A field still counts after the Applications that differed in it are deleted.
+    // Keep a stage that a shared field has assigned, even if the field no
+    // longer differs because the other Applications were deleted.
     const keepsStage =
       member.stage &&
       find(member, [...OWN_FIELDS, ...SHARED_FIELDS]) === member.stage;
@@ -73,8 +77,9 @@ export function assignStages(
 }
 
 /**
- * A second Application, such as a preview, does not take the first one's stage away.
- * But `shop-ci`, which was only created first, leaves once others run the component.
+ * Whether a member stays in `ONLY_STAGE` although the component now has more Applications. It
+ * does if the second one is a preview, for example. An unrelated one such as `shop-ci`, which
+ * was merely created first, leaves once other stages exist and it shares no image with them.
  */
 function keepsOnlyStage({ stage, repositories }: Member, staged: Member[]) {
   const images = staged.flatMap(it => it.repositories ?? []).map(baseName);
@@ -112,7 +117,10 @@ function findStage(
     ?.name;
 }
 
-/** A row takes previews only if it asks for them. */
+/**
+ * Returns the words that exclude an Application from a row. Defaults to the
+ * preview words, unless the row's own name or words include one of them.
+ */
 function listExceptWords({ name, words = [], exceptWords }: StageRow) {
   const isForPreviews = [name, ...words].some(it => PREVIEW_WORDS.includes(it));
   return exceptWords ?? (isForPreviews ? [] : PREVIEW_WORDS);

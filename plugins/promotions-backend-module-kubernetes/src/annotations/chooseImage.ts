@@ -77,7 +77,8 @@ function findOnly(members: Member[]) {
       .repositories!.filter(it => soleNames.includes(baseName(it)))
       .map(it => [member, it] as const),
   );
-  // With two Applications, either one could be the Redis that another stage has first.
+  // Require a match in every Application, unless its stage is not fully synced. Otherwise,
+  // Redis could be chosen because it is the only Application that another stage has so far.
   const isComplete = running.every(
     member =>
       chosen.some(([it]) => it === member) ||

@@ -29,7 +29,8 @@ export function draftSpec(
   access: DraftAccess,
 ): DraftSpec {
   const images = [...new Set(repositories.values())];
-  // With a mirror, the clusters do not show which registry gets the builds.
+  // If the stages pull from several repositories, as with a mirror, it is
+  // unknown which one receives the builds.
   const hasImage = images.length === 1 && access.mayPoll(images[0]);
   const drafts = stages.map(({ name, members }) => {
     const targets = locateTargets(members, repositories);

@@ -16,7 +16,10 @@ export interface Member extends Omit<ApplicationSummary, 'images'> {
   missingSince?: string;
   /** The sorted repositories of its images. Absent while they are unknown. */
   repositories?: string[];
-  /** The images of its init containers. One has the version only if it is named. */
+  /**
+   * The repositories of its init containers' images. One of them provides the version
+   * only if it matches the `promotions/image` annotation or the component's name.
+   */
   initRepositories?: string[];
   /** Whether all its images have the same tag, and so count as one version. */
   hasOneTag?: boolean;

@@ -18,7 +18,7 @@ export interface Place {
 export interface WorkloadSelection {
   selector: string;
   requirements: LabelRequirement[];
-  /** Whether the entity's other annotations leave a place in the selection. */
+  /** Whether the entity's cluster and namespace annotations allow this location. */
   includes(place: Partial<Place>): boolean;
   /** Explains why the entity does not get a workload that its selector matches. */
   findRefusal(place: Place, workload?: WorkloadState): string | undefined;

@@ -30,7 +30,8 @@ export class WorkloadProbe {
     if (!list) {
       return seen;
     }
-    // Scheduled workloads matter only if they name the version.
+    // Skip the read if all workloads are scheduled, such as CronJobs, unless
+    // the stage is external and may take its version from their images.
     const { live, unread } =
       context.config.external || list.items.some(it => isLongRunning(it.kind))
         ? await this.#read(list, context)

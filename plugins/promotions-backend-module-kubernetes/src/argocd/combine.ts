@@ -46,7 +46,10 @@ function withAllCanaries(worst: ConditionReport, all: ConditionReport[]) {
     : worst;
 }
 
-/** One match that already failed must not hide that another begins to. */
+/**
+ * Adds the failing resources of all matches that are as unhealthy as the worst one, so
+ * that an existing failure in one Application does not hide a new failure in another.
+ */
 function withAllResources(worst: ConditionReport, all: ConditionReport[]) {
   const resources = all
     .filter(it => targetHealth(it) === targetHealth(worst))
@@ -59,7 +62,10 @@ function withAllResources(worst: ConditionReport, all: ConditionReport[]) {
     : worst;
 }
 
-/** One `Unknown` match must not hide that another is down. */
+/**
+ * Adds the message and diagnosis of the least healthy match, if that is not the one with
+ * the worst status. Otherwise, an `Unknown` match could hide that another one is down.
+ */
 function withWorstHealth(worst: ConditionReport, all: ConditionReport[]) {
   const [leastHealthy = worst] = WORST_HEALTH_FIRST.flatMap(health =>
     [worst, ...all].filter(report => targetHealth(report) === health),

@@ -150,7 +150,8 @@ async function withSyncWindow(
   state: ApplicationState,
 ): Promise<ApplicationState> {
   const { config, logger } = context;
-  // A step registers its check after the promoted revision has been synced.
+  // Skip a step's health check. It is registered after the promoted revision
+  // has been synced, so no window can block that revision.
   if (!state.unsynced || config.promoted) {
     return state;
   }

@@ -8,8 +8,8 @@ import { SourceUpdate } from './update';
 import { formatRevision, listFields } from './updatedFields';
 
 /**
- * Builds the checks that block verification until the synced revisions are
- * healthy. Those of a selector keep it, so that they follow its matches.
+ * Builds the checks that block verification until the synced revisions are healthy. If the
+ * step has a selector, they use it too, so that they cover the Applications that match later.
  */
 export function buildHealthChecks(
   synced: Array<{ application: Application; revisions: string[] }>,
@@ -64,7 +64,7 @@ export function buildHealthChecks(
       target,
     }),
   );
-  // Requirements can name the condition of one Application.
+  // Keep a non-blocking check for each Application, because requirements can name its condition.
   return [...following, ...named.map(it => ({ ...it, blocking: false }))];
 }
 

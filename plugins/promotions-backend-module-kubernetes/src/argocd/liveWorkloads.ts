@@ -79,7 +79,10 @@ function findSyncedGitImages(
   return imagesInGit ?? images;
 }
 
-/** Leaves out finished and terminating pods, so that no timer has to wait for them. */
+/**
+ * Returns the images of a deployment based on its live workloads. Unlike Argo CD's list, these
+ * exclude finished and terminating pods, so no timer has to wait for those to disappear.
+ */
 function describeImages(
   deployment: Deployment,
   workloads: SeenWorkload[],

@@ -46,7 +46,10 @@ import {
 import { SyncLimits } from './transport';
 import { findReset, hasUpdates, updatedSpec } from './update';
 
-/** Covers a comparison that overlaps a hydration, and a mirror that lags. */
+/**
+ * Maximum number of refreshes while the comparison lacks the promoted change. One may not
+ * be enough if it overlaps a hydration, or if Argo CD reads from a mirror that lags.
+ */
 const MAX_REFRESHES = 5;
 
 /** Delay before a request is repeated during an outage. */

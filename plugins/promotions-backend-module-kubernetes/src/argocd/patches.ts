@@ -68,7 +68,7 @@ function toTerminationPatch(application: Application): Patch {
       ...(isRunning(state) && { status: { operationState: null } }),
     };
   }
-  // The automated sync would start it again, unless it is recorded as failed.
+  // Record the operation as failed. If it were only removed, automated sync would restart it.
   const { revision = '', revisions } =
     [operation?.sync, status?.sync].find(item => revisionsOf(item).length) ??
     {};

@@ -9,9 +9,9 @@ const SHORT_HASH_LENGTH = 7;
 const RANGE = /[*<>=^~]|\.x/;
 
 /**
- * Explains that a pin keeps the Application from the pushed commit. The push may
- * have edited the Application itself, which then names the version as soon as
- * its parent is synced.
+ * Returns a message if the Application is pinned to a revision that lacks the pushed commit.
+ * Returns nothing if its sources name the promoted version: the push may have edited the
+ * Application itself, which takes effect when its parent Application is synced.
  */
 export async function describePin(
   { metadata, spec }: Application,

@@ -27,7 +27,8 @@ export function expectationsOf(
         item => item.targetRevision && indexOf(all, item) === index,
       ),
   );
-  // An update deploys its own changes; a push to another branch is unrelated.
+  // With source updates, the step deploys its own changes. Expect a pushed
+  // commit then only if a source tracks the branch that was pushed to.
   return expectPushed(tracking, context.left, {
     isBranchRequired: Boolean(updates),
     delivery: context,

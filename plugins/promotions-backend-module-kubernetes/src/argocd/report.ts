@@ -50,7 +50,10 @@ export const reportFields = {
       sources: z.array(sourceUpdate).optional(),
       reportAs: z.string().optional(),
       isMoved: z.boolean().optional(),
-      /** The check of its selector reports the deployment. */
+      /**
+       * Set if a selector matched the Application. The report then omits the
+       * deployment, which the selector's own check reports.
+       */
       isMember: z.boolean().optional(),
       /** With a selector: the revisions of each Application that was synced. */
       matches: z
@@ -65,7 +68,10 @@ export const reportFields = {
     ),
 };
 
-/** Crashing pods are `Progressing` too, so that state gets no instruction. */
+/**
+ * Explanations that are appended to the message, by reason. `Progressing` suggests
+ * no action, because it covers both a normal rollout and crashing pods.
+ */
 const MEANINGS: Partial<Record<string, string>> = {
   Progressing: 'Pods or other resources are not ready.',
   Suspended:
@@ -113,7 +119,8 @@ export function applicationReport(
     `Application ${config.name} is not running the promoted revision.`,
   );
   const fields = listFields(sources, applied?.sources);
-  // A user who restores a parameter by hand does not set `forceString`.
+  // Also accept equal values, which `hasUpdates` can reject: a user who
+  // restores a Helm parameter by hand does not set `forceString`.
   if (
     !hasUpdates(applied?.sources ?? [], sources) &&
     fields.some(it => it.actual !== it.value)
@@ -227,7 +234,8 @@ function reportOf(
           ...seenAt(config, deployment.phase, []),
           ...deployment,
           ...(external && { givenImages: state.deployment?.givenImages }),
-          // The commit no longer names what the workloads were given.
+          // After an edit in the cluster, the synced commit no longer
+          // identifies the workloads' images, so report only the images.
           ...(external &&
             state.isEdited &&
             !state.deployment?.isIncomplete && {

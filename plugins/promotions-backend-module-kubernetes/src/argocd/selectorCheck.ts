@@ -61,8 +61,9 @@ function toUnknown(error: Error): Match {
 }
 
 /**
- * A target has one deployment. Of the Applications with the sources of the
- * first, reports the one that is most likely to have left the promoted version.
+ * Combines the checks of a target's Applications. A target reports only one
+ * deployment, so take that of the Application most likely to have left the
+ * promoted version, among those with the same sources as the first.
  */
 function combineChecks(matches: Match[]): ConditionReport {
   const moved = matches.find(it => it.report.about);

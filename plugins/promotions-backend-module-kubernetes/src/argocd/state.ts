@@ -59,7 +59,8 @@ export interface ApplicationState extends ArgoCdState {
 export const WATCHED_APPLICATIONS: WatchedKind<ApplicationState> = {
   kind: APPLICATIONS,
   stateOf: applicationState,
-  // Every sync also changes the time at which the workloads were applied.
+  // The state changes with the images even where it does not list them, because
+  // every sync changes the time at which the workloads were applied.
   listsImages: true,
   computeDigest,
 };

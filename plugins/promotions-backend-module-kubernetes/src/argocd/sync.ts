@@ -87,7 +87,8 @@ export async function sync(
     if (!isUpdated || !(error instanceof Error)) {
       throw error;
     }
-    // A thrown error could not report that the desired state has changed.
+    // The step has already changed an Application's sources. Return the error
+    // as a result, because only a result can report that change.
     const { message } = error;
     return withPublished({
       status: 'Errored',

@@ -86,8 +86,9 @@ function hasApplied({
 }
 
 /**
- * A manual or self-healing sync takes the head of the branch, even if that commit
- * is about something else.
+ * Whether a sync changed any resource, or undefined if that is unknown. A new
+ * revision does not prove it: a manual or self-healing sync takes the head of
+ * the branch, even if that commit does not affect the Application.
  *
  * @param isInHistory - false for a sync that only restores some resources
  */

@@ -29,7 +29,10 @@ export function termination({
     : { kind: 'terminate' };
 }
 
-/** Argo CD does not terminate such an operation, and it would block manual syncs. */
+/**
+ * Whether the operation is waiting for a sync window and has applied nothing. Argo CD
+ * does not terminate such an operation, and it blocks manual syncs until it is removed.
+ */
 export function isBlockedByWindow(state: OperationState | undefined) {
   return (
     state?.message?.includes('blocked by sync window') &&
@@ -55,13 +58,15 @@ export async function isSyncingReplaced(
     return false;
   }
   const config = { ...context.config, revision: undefined, sources: undefined };
-  // The sources keep the replaced update until the operation has ended.
+  // The step changes the sources only after the operation has ended. Until then, a
+  // sync of the Application's current sources is a sync of the replaced version.
   const hasReplaced: VersionTest =
     context.config.sources && replaced.some(({ repository }) => !repository)
       ? async sync =>
           isDeepStrictEqual(sourcesOf(sync), sourcesOf(application.spec))
       : promotedTest(application, { ...context, config, left: replaced });
-  // The commit of the rollback also contains the replaced commit.
+  // The rollback's commit has the replaced commit in its history, so exclude a
+  // sync of the rollback itself.
   return (
     (await isSyncing(application, hasReplaced)) &&
     !(await promotedTest(application, context)(currentSync(application)))

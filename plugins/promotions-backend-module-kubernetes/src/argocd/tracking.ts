@@ -19,7 +19,7 @@ export function toInventory(
   { items, destination, controllerNamespace }: WorkloadList,
   { namespace, name }: ObjectLocation,
 ): Inventory {
-  // An Application outside Argo CD's own namespace has that of its own as a prefix.
+  // Argo CD tracks an Application outside its own namespace as `<namespace>_<name>`.
   const instance =
     (controllerNamespace ?? namespace) === namespace
       ? name

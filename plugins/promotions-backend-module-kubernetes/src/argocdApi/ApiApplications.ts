@@ -94,7 +94,8 @@ export class ApiApplications implements Applications {
       case 'refresh':
         return this.#client.refresh(metadata, request.type);
       case 'remind':
-        // Repeating a pending refresh would not change the Application.
+        // A reminder must change the Application. Repeating a pending refresh
+        // would not, so request a hard one instead.
         return this.#client.refresh(
           metadata,
           isRefreshing(application) ? 'hard' : 'normal',

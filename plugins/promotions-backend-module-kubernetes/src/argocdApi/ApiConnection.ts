@@ -85,7 +85,9 @@ export class ApiConnection {
     }
   }
 
-  /** The fault that has ended a stream may have left these open but dead. */
+  /**
+   * Closes the pooled connections. The fault that ended a stream may have left them open but dead.
+   */
   closeIdleConnections(): void {
     for (const { freeSockets } of this.#agents.values()) {
       Object.values(freeSockets)

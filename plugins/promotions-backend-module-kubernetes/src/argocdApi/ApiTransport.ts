@@ -21,7 +21,10 @@ import { ArgoCdInstance } from './ArgoCdInstance';
 import { REFUSED } from './errors';
 import { toApiState } from './projection';
 
-/** Long, because a window that opens starts the sync, which changes the Application. */
+/**
+ * How long the state of a sync window is cached. This can be long, because a
+ * window that opens starts the sync, which changes the Application anyway.
+ */
 const WINDOW_TTL_MS = 60 * 60_000;
 
 /** Reaches Applications through Argo CD's API. */
@@ -42,7 +45,8 @@ export class ApiTransport implements ArgoCdTransport {
     const { cache, client, stream } = this.instance;
     const { watch, config } = context;
     const object = { namespace: config.namespace, name: config.name };
-    // Subscribe first: a grant from annotations fails during an outage, and must see its end.
+    // Subscribe before authorizing. A grant from annotations cannot be checked during an
+    // outage, and the condition must still be notified when the outage ends.
     if (watch) {
       cache.index.subscribe(object, watch);
     }

@@ -22,7 +22,7 @@ export class ApplicationCache {
   readonly index = new ObjectIndex({
     ...WATCHED_APPLICATIONS,
     stateOf: toApiState,
-    // Summaries need the state of every version.
+    // Summaries take their images from the state, so compute it for every update of an Application.
     computeDigest: undefined,
   });
   readonly workloads: WorkloadCache;

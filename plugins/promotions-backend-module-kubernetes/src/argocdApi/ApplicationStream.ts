@@ -42,7 +42,7 @@ export class ApplicationStream {
   #isLive = false;
   #error?: Error;
   #overlap = new StreamOverlap();
-  /** The age at which the last stream was cut, until one lasts. */
+  /** The age at which the last stream was cut. Cleared once a stream stays open. */
   #lifetimeMs?: number;
 
   constructor(
@@ -89,7 +89,8 @@ export class ApplicationStream {
     for (let failures = 0; !signal.aborted; failures++) {
       const startedAt = performance.now();
       const { error, wasCut } = await this.#connect();
-      // The next attempt expects the cut, and will probably load.
+      // Do not report a cut as an error unless it repeats. The next attempt
+      // knows how long a stream lasts, and will probably succeed.
       const mayRecover = wasCut && !this.cuts.isRepeated;
       if (!this.#isLive && !mayRecover && !signal.aborted) {
         this.#setError(toConnectionError(name, error));
@@ -112,7 +113,8 @@ export class ApplicationStream {
       lifetimeMs: this.#lifetimeMs,
       onEvent: event => this.#apply(event),
       onCut: lifetimeMs => {
-        // An outage breaks streams too.
+        // Count a cut only if Argo CD has answered a request, because an outage
+        // also breaks streams.
         if (hasResponded) {
           wasCut = true;
           this.#lifetimeMs = lifetimeMs;
@@ -166,7 +168,10 @@ export class ApplicationStream {
     return stream;
   }
 
-  /** Reads what a cut stream has omitted. A new stream would begin with the same Applications again. */
+  /**
+   * Reads the Applications that the stream had not sent when it was cut, one by one. A
+   * new stream would not help, because it would start again with the same Applications.
+   */
   async #readPending(signal: AbortSignal) {
     const pending = this.#overlap.pending.values();
     const work = async () => {
@@ -181,7 +186,10 @@ export class ApplicationStream {
     signal.throwIfAborted();
   }
 
-  /** A read that fails for good restarts the load, which can take thousands of reads. */
+  /**
+   * Retries transient errors, because a failed read restarts the whole load,
+   * which can take thousands of reads.
+   */
   async #readWithRetries(object: ObjectName, signal: AbortSignal) {
     const client = new ArgoCdClient(this.api, signal);
     for (let attempt = 1; ; attempt++) {

@@ -94,7 +94,8 @@ export class ArgoCdClient {
   stream(from: 'start' | 'now', maxSilenceMs: number) {
     return this.connection.events<ApplicationEvent>({
       path: '/stream/applications',
-      // Argo CD replays nothing for a version. It only drops the events of lower ones.
+      // With a `resourceVersion`, Argo CD neither sends the existing Applications nor replays past
+      // events. It only drops events with a lower version, so `1` yields all future changes.
       query: { resourceVersion: from === 'now' ? '1' : undefined },
       timeoutMs: maxSilenceMs,
       signal: this.signal,

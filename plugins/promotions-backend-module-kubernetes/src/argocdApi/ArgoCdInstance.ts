@@ -12,7 +12,7 @@ import { notVisible } from './errors';
 import { ApplicationInventory, SummaryFilter } from './inventory';
 import { InstanceSettings } from './settings';
 
-/** Images that take longer are reported as changes. */
+/** How long `list` waits for images. Those that arrive later are reported through `onChange`. */
 const MAX_IMAGES_WAIT_MS = 10_000;
 
 /** One Argo CD, with its accounts and its cache. It connects on first use. */
@@ -23,7 +23,7 @@ export class ArgoCdInstance implements ApplicationInventory {
   readonly proxyUrl?: string;
   readonly reader: ApiConnection;
   readonly writer?: ApiConnection;
-  /** For reads that callers share, and that therefore must not end with one of them. */
+  /** The client for reads that several callers share. One caller's abort does not cancel them. */
   readonly client: ArgoCdClient;
   readonly cache: ApplicationCache;
   readonly stream: ApplicationStream;

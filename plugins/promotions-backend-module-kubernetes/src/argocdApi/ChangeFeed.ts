@@ -155,11 +155,13 @@ export class ChangeFeed {
     }
     const now = performance.now();
     const lifetimeMs = this.#lifetimeMs;
-    // Argo CD does not confirm a subscription, so a very young stream does not count.
+    // No change was missed if another stream was already subscribed. Argo CD does not
+    // confirm a subscription, so a stream that was opened very recently does not count.
     const isCovered =
       lifetimeMs !== undefined &&
       [...this.#streams].some(it => now - it.coversSince >= lifetimeMs / 4);
-    // A response timeout ends the oldest stream first.
+    // A proxy's response timeout cuts the oldest stream first, so that stream's
+    // age measures the timeout.
     if (stream === oldest || !isCovered) {
       this.#lifetimeMs = now - stream.openedAt;
       this.options.onCut(this.#lifetimeMs);

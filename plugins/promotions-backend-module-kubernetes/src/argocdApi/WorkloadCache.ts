@@ -30,7 +30,8 @@ export class WorkloadCache {
     probe?: { watch?: WatchHandle },
   ): Promise<SeenWorkload[] | undefined> {
     const reading = this.#toReading({ namespace, name }, list);
-    // After a rollout, the listed pods may be terminating, so only a first sight needs no request.
+    // Skip the request for a rolled-out Application only the first time that it is seen. After
+    // a later rollout, the pods that it lists may be terminating, so they must be read.
     if (!this.reads.has(reading.id) && list.isRolledOut) {
       return list.items.map(it => ({
         kind: it.kind,

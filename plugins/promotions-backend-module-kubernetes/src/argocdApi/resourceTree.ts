@@ -48,7 +48,8 @@ export function listReplicaSets(tree: TreeNode[], workload: ResourceRef) {
 
 /** Lists the pods of an owner, except terminating and finished ones. */
 export function listPods(tree: TreeNode[], owner: ResourceRef): LivePod[] {
-  // The tree has no phases. Since 3.2, it gives the requests of every pod that has not finished.
+  // The tree does not give a pod's phase. Since Argo CD 3.2, it gives resource requests
+  // for every pod that has not finished, so a pod without them has finished.
   const hasRequests = (node: TreeNode) => readInfo(node, 'cpu') !== undefined;
   const listsRequests = tree.some(hasRequests);
   return listChildren(tree, owner, 'Pod')

@@ -21,7 +21,8 @@ export function routeTransports(
       if (!api) {
         return kubernetes;
       }
-      // While the plugin is down, a step that the API would fail waits for it.
+      // While the Kubernetes plugin is down, it is unknown whether it lists the cluster. If the API
+      // would refuse the write, choose Kubernetes, so that the step waits instead of failing.
       const usesKubernetes =
         (await clusters.isListed(cluster)) ??
         (write && api.findWriteRefusal(write));

@@ -35,7 +35,10 @@ const ACTIONS: Record<CanaryAction, string> = {
 
 /** Reads Argo Rollouts and runs their actions, in the clusters that have an Argo CD instance. */
 export class Canaries implements CanaryActions {
-  /** Bridges a failed read, which would otherwise turn a timed pause into an unknown one. */
+  /**
+   * The last successful reads, used if a read fails. The Application alone does
+   * not show whether a pause has a duration.
+   */
   readonly #lastReads = new Cache<Canary[]>({ ttlMs: MAX_STALE_MS });
 
   constructor(private readonly instances: ArgoCdInstance[] = []) {}
@@ -155,7 +158,10 @@ function createReader({ cache }: ArgoCdInstance): CanaryReader {
   return new CanaryReader(cache.workloads.replicaSets);
 }
 
-/** A rollback may be finished at any step, but only of the revision that was seen. */
+/**
+ * Whether the Rollout is still in the state that the action was requested for. `finish`,
+ * which completes a rollback, is allowed at any canary step of the same revision.
+ */
 function isUnchanged(canary: Canary, seen: Canary, action: CanaryAction) {
   return (
     `${canary.images}` === `${seen.images}` &&

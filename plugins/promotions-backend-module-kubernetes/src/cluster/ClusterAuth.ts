@@ -84,7 +84,7 @@ export class ClusterAuth {
     }
     const [found, duplicate] = find();
     if (!found) {
-      // The proxy reports the unknown cluster.
+      // Send the request without a credential, and let the proxy report the unknown cluster.
       return '';
     }
     const credential = this.#credentialOf(cluster);

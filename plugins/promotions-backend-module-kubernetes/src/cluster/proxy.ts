@@ -193,7 +193,10 @@ function checkSize(cluster: string, text: string): string {
   return text;
 }
 
-/** Long numbers stay raw JSON, because a patch writes whole lists back. */
+/**
+ * Parses JSON, or returns the text if it is not JSON. Numbers that would lose precision
+ * stay raw JSON, because a patch writes whole lists back and must not alter them.
+ */
 export function jsonOrText(text: string): unknown {
   const { rawJSON } = JSON as JSON & { rawJSON(literal: string): unknown };
   try {

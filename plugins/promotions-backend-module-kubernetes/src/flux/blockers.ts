@@ -154,7 +154,8 @@ export async function findDeploymentBlocker(
   } = withOwnership(fluxState(kind, object), context);
   if (meaning === 'succeeded') {
     const lag = await findLag(applied, findMissing);
-    // A commit that leaves the artifact unchanged triggers no reconciliation.
+    // Request a reconciliation, because Flux starts none for a commit that
+    // leaves the artifact unchanged.
     return lag && applied.originRevision ? { ...lag, action: 'retry' } : lag;
   }
   const message = controllerText(describeFluxCause(reading));

@@ -54,7 +54,10 @@ export async function chainOf(
   return [...sources, link];
 }
 
-/** Unlike a missing grant, the state of a cluster can change with an earlier step. */
+/**
+ * Creates a terminal error about the state of a cluster. As a `ClusterError`, the setup check
+ * treats it as a problem that an earlier step could resolve, unlike a missing grant.
+ */
 function unusable(message: string, reason?: string): ClusterError {
   return new ClusterError(message, { terminal: true, reason });
 }

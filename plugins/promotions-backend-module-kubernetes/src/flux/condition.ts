@@ -107,8 +107,8 @@ export function fluxCondition(watches: Watches, workloads?: ToolWorkloads) {
 }
 
 /**
- * A Kustomization and its parent start at the same time. Until the parent has
- * applied a commit, a success may be that of the previous variables.
+ * Withholds the success of a Kustomization that has applied a commit before its parent has.
+ * Both start at the same time, so it may have used the variables of the previous commit.
  */
 function withParent(
   own: FluxState,
@@ -129,7 +129,8 @@ function withParent(
     config.promoted ||
     (promoted && variables.some(it => versionScorer(it)(promoted)))
   ) {
-    // It is healthy with the promoted version, whichever one the commit has.
+    // It is healthy with the promoted version. Report that without a revision,
+    // because the new commit may name another version.
     return { report };
   }
   const message = `Waiting for its parent to apply ${applied?.revision}. ${parent.report.message}`;
@@ -221,7 +222,8 @@ export function promotedReport(
     .flatMap(from => applied[from] ?? []);
   const isExact = promoted.every(revision => running.includes(revision));
   if (isUnhealthy && attempt !== config.promoted?.attempt) {
-    // Helm has failed with other values. If those have a new version, its step reports that.
+    // Helm's failed attempt has other values than the step applied. If the promoted revisions are
+    // unchanged, the failure belongs to another change. A new version is reported by its own step.
     return isExact && promoted.length > 0
       ? { ...report, reason: OTHER_CHANGE }
       : report;

@@ -28,7 +28,8 @@ export function healthCheckOf(
   const isCommit =
     kind === 'Kustomization' && commitOf(applied.revision ?? '') !== undefined;
   const aliases = fluxAliases(applied.revision);
-  // A chart version that names no freight would be reported as drift.
+  // Check only the revisions that match the promoted freight. Any other, such
+  // as an unrelated chart version, would be reported as drift.
   const matching = context.freight.flatMap(
     freight =>
       Object.keys(applied).find(key =>

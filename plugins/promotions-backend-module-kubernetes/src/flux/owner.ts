@@ -28,7 +28,8 @@ export function isSetByOwner(
   context: ChainContext,
 ): boolean {
   const fields = listVersionFields(context);
-  // Flux substitutes before it applies, so even its own ConfigMap needs another run.
+  // A variable in a ConfigMap never counts as one of its own files, even under its `path`. Flux
+  // substitutes variables before it applies the ConfigMap, so the new value needs another run.
   const isOwn = ({ path, key = [] }: (typeof fields)[number]) =>
     !(hasExternalValues(object) && key[0] === 'data') &&
     !posix.relative(`/${object.spec?.path ?? ''}`, `/${path}`).startsWith('..');
@@ -59,7 +60,8 @@ export async function awaitOwner(
   const source = sources.at(-1);
   const lag = await findOwnerLag(link, source, findMissing);
   if (!lag) {
-    // Without a revision to search, the check returns the promoted commit.
+    // Called without revisions, the check reports the promoted commit as
+    // missing, and so returns it.
     progress.ownerCommit = await findMissing();
     return undefined;
   }
@@ -89,7 +91,10 @@ export async function awaitOwner(
   return blocked ?? { link, ...blocker, pollMs: undefined };
 }
 
-/** The health of its objects does not matter, and may depend on the step's requests. */
+/**
+ * Waits until the owner has applied the promoted commit, whether or not it is healthy.
+ * Its health may depend on reconciliations that the step has yet to request.
+ */
 function findOwnerLag(
   { object }: Link,
   source: Link | undefined,
@@ -101,7 +106,8 @@ function findOwnerLag(
     isChecking,
     applied = {},
   } = currentReading('Kustomization', object) ?? {};
-  // A rollback restores the last applied digest, so only an applied attempt proves anything by it.
+  // A rollback gives the source the digest that was last applied, so an equal digest does not
+  // prove that Flux has applied the rollback. Rely on it only if the last attempt was applied.
   return isChecking ||
     meaning === 'succeeded' ||
     meaning === 'unhealthy' ||

@@ -58,7 +58,8 @@ export function sourceCheckOf(
     return promotedCheck(context, { url: object.spec?.url, revision });
   }
   const { digest, semver, tag = 'latest' } = object.spec?.ref ?? {};
-  // A push often edits the reference that pins an artifact, which then cannot contain it.
+  // Check only a reference that follows new artifacts. A push often edits the
+  // pin itself, and a pinned artifact cannot contain that commit.
   const isMoving = semver ? /[*x^~<>]/.test(semver) : !isPinned(tag, context);
   return kind === 'OCIRepository' && !digest && isMoving && commitOf(origin)
     ? promotedCheck(context, {

@@ -90,7 +90,8 @@ async function reconcile(
         isStalled(it.object) &&
         !currentCondition(link.object, 'Ready')
       ) {
-        // It still requests the version that the promotion replaces.
+        // The stalled HelmChart still requests the version that the promotion replaces, because
+        // Flux has not reconciled the HelmRelease's new `spec` yet. Wait instead of failing.
         return findSuspension(link) ?? { action: 'wait', message: '' };
       }
       const isOwnArtifact =
@@ -123,7 +124,8 @@ async function reconcile(
   ) {
     return resultOf({ link, ...blocker, pollMs: WATCHED_POLL_MS }, progress);
   }
-  // The health check follows a recovery, and the stage's rules judge a failure.
+  // If the change is applied but not ready, the last step succeeds anyway. Its health check
+  // then detects a recovery, and the stage's rules decide what a lasting failure means.
   return blocker.isApplied && success.healthChecks && isLastStep(context)
     ? {
         ...success,
@@ -133,7 +135,7 @@ async function reconcile(
     : resultOf({ link, ...blocker }, progress);
 }
 
-/** The steps of the next target are later steps too. */
+/** Whether no step follows in the promotion, including the steps of later targets. */
 function isLastStep({ stage, alias, task }: ReconcileContext): boolean {
   return !task && stage.promotion.steps.at(-1)?.id === alias;
 }
@@ -175,7 +177,8 @@ function resultOf(
     const output = { reconciled: progress.reconciled, rollout };
     return { status: 'Failed', terminal: true, message, output };
   }
-  // A poll that catches one of Flux's retries must not end and repeat the alarm.
+  // Keep the previous blocker for one more poll. A poll during one of Flux's retries sees
+  // none, and would otherwise end the alarm only for the next poll to raise it again.
   const blockedBy = rollout === 'blocked' ? message : undefined;
   const blocker = blockedBy ?? progress.blockedBy;
   return {

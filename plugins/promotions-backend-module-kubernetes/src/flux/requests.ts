@@ -50,7 +50,7 @@ export async function request(
   requests: Requests,
 ): Promise<Blocker> {
   if (link.kind === 'ExternalArtifact') {
-    // No controller handles requests for it.
+    // No controller handles reconciliation requests for an ExternalArtifact.
     return undefined;
   }
   const { metadata, status } = link.object;

@@ -35,7 +35,10 @@ import {
   isStalled,
 } from './objects';
 
-/** Other values may be secrets, and are neither cached nor reported. */
+/**
+ * Matches the Helm values that can hold a version. Other values may be secrets,
+ * and are neither cached nor reported.
+ */
 export const VERSION_IN_VALUES = /^values\.([\w-]+\.)*(tag|version|digest)$/;
 
 /** The health of a Kustomization or HelmRelease, and its last deployment. */
@@ -47,7 +50,7 @@ export interface FluxState {
   applied?: Record<string, string>;
   /** The revision that a Kustomization has applied, while it waits for the workloads. */
   checking?: string;
-  /** A later revision failed before it changed anything of a healthy one. */
+  /** Set if a later revision failed before it changed anything, so the healthy one still runs. */
   isUntouched?: boolean;
   /** It also deploys other components, which can cause its failures. */
   isShared?: boolean;
@@ -161,7 +164,8 @@ function buildReport(
   reading: FluxReading,
 ): ConditionReport {
   const { meaning, unhealthy, deployment, isChecking, changes = [] } = reading;
-  // A check ends within seconds once the workloads are ready.
+  // Keep reporting the failure while Flux checks the workloads again. That hardly
+  // delays a recovery, because the check ends within seconds once they are ready.
   const isRechecking =
     kind === 'Kustomization' && unhealthy && isReconciling(object);
   const cause = isRechecking ? unhealthy : reading;
@@ -237,7 +241,7 @@ export function withOwnership(
       ...report,
       reason: OTHER_CHANGE,
       message: `${report.message} ${SHARED_NOTE}`,
-      // Unlike the reason, this remains while the report is about another revision.
+      // `reason` is replaced while the report is about another revision, but this flag remains.
       diagnosis: { ...report.diagnosis, shared: true },
     },
     deployed: deployed && {

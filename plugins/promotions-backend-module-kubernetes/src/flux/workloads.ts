@@ -78,7 +78,8 @@ export function withWorkloads(
   { isShared }: { isShared?: boolean },
 ): ConditionReport {
   const diagnosis = pickSet({ ...report.diagnosis, unreadWorkloads: unread });
-  // Flux's own success would otherwise end the wait for pods that were crashing.
+  // Fail the probe if the workloads are temporarily unreadable. Flux can report
+  // success while pods are crashing, so its report alone would look like a recovery.
   if (outage && report.status === 'True') {
     throw outage;
   }

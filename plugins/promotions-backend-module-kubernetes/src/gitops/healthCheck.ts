@@ -47,7 +47,8 @@ export function isGone({ reason }: ConditionReport): boolean {
 }
 
 /**
- * No step has checked who owns the object of a check that followed the document.
+ * Checks who owns the object of a health check that was moved to it, as after an edit of the
+ * document. A step checks the owner of the objects that it changes, but has not seen this one.
  *
  * @throws TerminalError if the object belongs to another stage
  */

@@ -116,7 +116,10 @@ function namesBranch({ ref }: TrackedSource): boolean {
   return Boolean(ref) && ref !== 'HEAD';
 }
 
-/** A push often edits the manifest that pins a source, so the source cannot contain it. */
+/**
+ * Whether a source is pinned to a commit or a version. Such a source is not expected
+ * to contain the pushed commit, because the push often edits the pin itself.
+ */
 export function isPinned({ ref = '' }: Pick<TrackedSource, 'ref'>): boolean {
   return commitOf(ref) !== undefined || VERSION.test(ref);
 }
@@ -135,7 +138,10 @@ export async function findMissing(
   return undefined;
 }
 
-/** Names both causes, because `commitsIn` omits a commit whose version was replaced. */
+/**
+ * Describes a missing revision. The message names two possible causes, because
+ * `commitsIn` also omits a commit if a later one has replaced its version.
+ */
 export function describeMissing(at: string, missing: string): string {
   return `is at ${at}, which does not contain the promoted revision ${missing}, or has another version than the promoted one.`;
 }

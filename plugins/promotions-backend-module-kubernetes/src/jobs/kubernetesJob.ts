@@ -151,7 +151,7 @@ async function poll(
     const message = `${title} failed${cause}.${
       pod ? ` ${describePod(pod)}` : ''
     }`;
-    // The Job has used up the retries of the step.
+    // Terminal, because the step's retries are performed by the Job, which has used them up.
     return { status: 'Failed', terminal: true, message, output };
   }
   const age = context.now().getTime() - Date.parse(context.startedAt);

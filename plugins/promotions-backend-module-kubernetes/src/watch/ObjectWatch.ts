@@ -97,7 +97,8 @@ export class ObjectWatch<T> {
       return cached;
     }
     const state = await get();
-    // A later event replaces the entry, so this cannot overwrite it.
+    // If an event arrived during the read, it has replaced the entry in the index.
+    // This then changes only the old entry, and cannot overwrite the newer state.
     if (entry) {
       entry.state ??= state;
     }
@@ -246,7 +247,8 @@ export class ObjectWatch<T> {
     if (signal.aborted || (status === 410 && this.#failures === 0)) {
       return;
     }
-    // A connection that was cut says little, so callers read directly until the next list has failed too.
+    // One broken connection does not prove an outage. Store the error only if it is
+    // a 403 or the next list fails too. Until then, callers read directly.
     this.error = this.isLive && status !== 403 ? undefined : error;
     if (this.#failures === 0 || this.isLive) {
       const isExpected =

@@ -18,7 +18,10 @@ const MAX_STALE_MS = 2 * REREAD.maxMs;
 /** After this time, a probe reports without the result. */
 const MAX_WAIT_MS = 2_000;
 
-/** A later read is left to the condition's own interval. */
+/**
+ * The longest delay for which a timer is set. A read that is due later waits
+ * for the condition's regular probe.
+ */
 const MAX_TIMER_MS = 30_000;
 
 export interface Reading<T> {
@@ -101,7 +104,7 @@ export class RereadCache<T> {
     this.#entries.delete(id);
   }
 
-  /** Ends the wait of failed reads and unfinished results. */
+  /** Expires failed reads and unfinished results, so that the next request reads them again. */
   expire(): void {
     this.#entries.forEach(it => (it.expiresAt &&= performance.now()));
   }

@@ -14,7 +14,10 @@ import {
 } from './WorkloadReader';
 import { Caller } from './WorkloadWatches';
 
-/** Each one wakes the conditions of all components that share the object. */
+/**
+ * Maximum number of workloads per Argo CD or Flux object. A change of any of
+ * them wakes the conditions of all components that share the object.
+ */
 const MAX_LISTED = 100;
 
 const UNTRACKED =
@@ -31,7 +34,10 @@ export interface Inventory {
   destination?: string;
   /** The listed ones, or their labels if the tool lists none. */
   items: WorkloadRef[] | LabeledWorkloads;
-  /** Whether it has the object's tracking mark. Git can make a tool list another team's workload. */
+  /**
+   * Whether a workload has the object's tracking label or annotation. Being listed
+   * is not enough, because a manifest in git can name another team's workload.
+   */
   isTracked(workload: WorkloadState): boolean;
 }
 

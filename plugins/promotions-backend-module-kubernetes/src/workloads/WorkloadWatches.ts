@@ -56,7 +56,8 @@ export class WorkloadWatches {
     caller: Caller,
   ): Promise<WorkloadState[]> {
     const all = await this.#find(kind, query, caller).catch(error => {
-      // A watch that was refused reports when that ends.
+      // A refusal counts as a live read, because the watch notifies the
+      // condition once it is allowed.
       caller.watch?.onRead?.(isRefusal(error));
       throw error;
     });
@@ -89,7 +90,8 @@ export class WorkloadWatches {
     }
     const cached = watch?.index.query(query, condition) ?? [];
     if (!watch?.isLive) {
-      // An unreachable cluster would make each of its stages wait for a timeout.
+      // Rethrow the watch's error instead of reading directly. Otherwise, each
+      // stage of an unreachable cluster would wait for its own timeout.
       if (watch?.error && (isLastResort || needsWatch || !watch.isForbidden)) {
         throw watch.error;
       }
@@ -123,7 +125,8 @@ export class WorkloadWatches {
     if (!clusterWide?.isForbidden) {
       return { watch: clusterWide };
     }
-    // A role for the whole cluster often lacks a kind. Trying each namespace would only be refused again.
+    // If Deployments can be watched in the whole cluster, the role is cluster-wide
+    // and only lacks this kind. A watch per namespace would be refused too.
     if (!name && (await open('Deployment'))?.isLive) {
       return { watch: clusterWide, isLastResort: !clusterWide.mayList };
     }

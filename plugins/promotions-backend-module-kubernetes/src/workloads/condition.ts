@@ -36,7 +36,10 @@ import {
   WorkloadReader,
 } from './WorkloadReader';
 
-/** Each one is stored with the condition, and wakes it when it changes. */
+/**
+ * Maximum number of workloads per condition. Each is stored with the condition,
+ * and triggers a probe when it changes.
+ */
 export const MAX_WORKLOADS = 50;
 
 const imageSource = z
@@ -104,7 +107,8 @@ export function kubernetesCondition(reader: WorkloadReader, rule?: AccessRule) {
         context,
       );
       const report = buildReport(config, all, unread);
-      // The other workloads can be healthy while that Rollout rejects the version.
+      // A Rollout that the account may not list can reject the version while
+      // the other workloads are healthy, so mark the health as unchecked.
       return selected.hidesRollout
         ? { ...report, diagnosis: { ...report.diagnosis, unchecked: unread } }
         : report;
@@ -113,7 +117,10 @@ export function kubernetesCondition(reader: WorkloadReader, rule?: AccessRule) {
   return withSharedSystem(clusterName, source);
 }
 
-/** An init container counts only if it alone has a named image, as when it copies the app into a stock server. */
+/**
+ * Adds the init container images that `revisionFrom` names, if no main container has
+ * them. For example, an init container may copy the app into a stock web server.
+ */
 function withInitImages(
   workload: WorkloadState,
   from: string | string[],
@@ -277,7 +284,8 @@ function findDeployment(
   const unfailed = own.every(isRolledOut) ? 'Succeeded' : 'Started';
   const failed = own.filter(it => it.health.status === 'False');
   const phase = failed.length > 0 ? 'Failed' : unfailed;
-  // A failure says nothing about the version of another origin.
+  // After a failure, report only the workloads that failed or share a tag with one that
+  // did. The others may run the version of another origin, which has not failed.
   const failingTags = listTags(failed.flatMap(it => it.state.images));
   const isAffected = (it: InspectedWorkload) =>
     failed.length === 0 ||

@@ -37,7 +37,8 @@ export function groupByReplicaSet(
   template: string[],
 ): PodGroup[] {
   return sets.flatMap(({ images, pods }, n) => {
-    // The ReplicaSet of a new template appears only after the template.
+    // Even the newest ReplicaSet is old if its images differ from the template, because
+    // the controller creates the next one only after the template has changed.
     const isOld = n > 0 || images.join() !== template.join();
     return pods.length > 0
       ? { ...countPods(images, pods), ...(isOld && { isOld }) }
@@ -97,7 +98,11 @@ function countPods(images: string[], pods: LivePod[]): PodGroup {
   };
 }
 
-/** A mirror keeps the last part of a name, and the tag. A webhook can replace the tag with a digest, which shows no age. */
+/**
+ * Whether a pod runs another version of an image than the template has. Compares only the
+ * last part of each name, because a mirror can change the rest. If a webhook has replaced
+ * the tag with a digest, the version is unknown and does not count as older.
+ */
 function isOlder(images: string[], template: string[]): boolean {
   const all = images.map(splitImage);
   return template.map(splitImage).some(wanted => {

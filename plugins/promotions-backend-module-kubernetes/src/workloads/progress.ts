@@ -61,7 +61,10 @@ export interface Progress {
   hasOldPods?: boolean;
   /** The rollout itself leaves no pod running for a while. */
   expectsDowntime?: boolean;
-  /** While too few pods are available, when that stops being explained by scaling up. In epoch milliseconds. */
+  /**
+   * Set while too few pods are available: the time after which that counts as
+   * an outage instead of scaling up, in epoch milliseconds.
+   */
   minimumDueAt?: number;
   isPastDeadline?: boolean;
   /** A quota or an admission policy refuses its pods. */

@@ -104,7 +104,8 @@ export function judgeWorkload(
   if (progress.isPastDeadline && isStuck) {
     return describeMissedDeadline(progress);
   }
-  // A fix for a long outage has its own deadline.
+  // While old pods are being replaced, only the rollout's own deadline counts. Otherwise, the fix
+  // for a long outage would fail at once, because too few pods have been available for so long.
   const isDown = staysBelowMinimum(progress) && !progress.hasOldPods;
   const status =
     (isDown && findUnavailable(progress)) ||

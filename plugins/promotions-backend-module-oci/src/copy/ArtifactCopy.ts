@@ -37,7 +37,8 @@ export class ArtifactCopy {
       );
     }
     for (const child of content.manifests ?? []) {
-      // Retention rules can delete the platforms of an index that they keep.
+      // Skip a platform that only the destination still has. The source's retention
+      // rules can delete the manifests of an index while they keep the index.
       const isOnlyCopied =
         !(await this.source.digestOf(child.digest)) &&
         (await this.destination.digestOf(child.digest));

@@ -64,7 +64,10 @@ export class Destination extends Repository {
     this.hasChanged = true;
   }
 
-  /** Like `putManifest`, but an existing immutable tag keeps its signatures. */
+  /**
+   * Like `putManifest`, but if the tag exists and is immutable, adds it to
+   * `outdatedTags` instead of failing.
+   */
   async putAttachment(
     tag: string,
     manifest: Pick<Manifest, 'mediaType' | 'body'>,

@@ -118,7 +118,8 @@ async function copy(registries: Registries, context: Context): Promise<Result> {
   const repository = withoutScheme(destination.address.url);
   const name = tag ? `${repository}:${tag}` : repository;
 
-  // An earlier attempt may have written without recording it.
+  // Only the first attempt can report that nothing was written, because an
+  // earlier one may have written without recording it.
   const unchanged = attempt > 1 ? {} : { left: [] };
   const conflict = (existing: string): Result => ({
     status: 'Failed',
@@ -179,7 +180,8 @@ async function readManifest(
     return { manifest, repository: source };
   } catch (error) {
     const manifest = from.copy && (await destination.manifest(from.copy));
-    // An untagged copy may have been interrupted before its signatures.
+    // While the source is only temporarily unavailable, use the copy only if it has its
+    // tag. The tag is written last, so a copy without it may lack its signatures.
     if (
       manifest &&
       (isTerminal(error) ||

@@ -24,7 +24,8 @@ export async function awsCredentials(
 ) {
   const manager = DefaultAwsCredentialsManager.fromConfig(config);
   const main = await manager.getCredentialProvider();
-  // Otherwise the manager looks up the ID with its own client.
+  // Without an account ID, the manager would look it up with its own STS
+  // client, which ignores the proxy settings.
   main.accountId = accountId;
   const provider = await manager.getCredentialProvider({ accountId });
   return provider.sdkCredentialProvider({

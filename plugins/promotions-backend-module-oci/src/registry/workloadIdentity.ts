@@ -85,7 +85,7 @@ function googleLogin(credentials: CloudCredentials): Login {
       const token = await abortable((await auth).getAccessToken(), signal);
       return basicAuth('oauth2accesstoken', z.string().min(1).parse(token));
     } catch (error) {
-      // The library would remember that it found no credentials.
+      // Create a new client next time, because this one caches a failure to find credentials.
       auth = undefined;
       throw new Error(
         "Failed to get an access token from Google. Ask an administrator to check the backend's workload identity.",

@@ -106,14 +106,18 @@ export class SignatureCheck {
         findings.push(finding);
       }
     }
-    // A replicating registry can have a manifest before its blobs.
+    // Do not cache the result if a blob is missing. A registry that is still
+    // replicating can have a manifest before its blobs.
     if (isComplete) {
       cache.set(key, findings);
     }
     return findings;
   }
 
-  /** Annotations are not signed, so they only save downloads, as of SBOMs. */
+  /**
+   * Whether a layer with this annotated predicate type is worth downloading.
+   * Annotations are not signed, so they are used only to skip layers such as SBOMs.
+   */
   #mayBeRequired(predicateType: string | undefined): boolean {
     return (
       predicateType === undefined ||

@@ -124,7 +124,8 @@ async function findProblem(
       : 'was not found in the registry';
   };
   const atSource = problemIn(reference.address);
-  // The signature of a digest is valid in a copy, which can outlive the source.
+  // If the check fails at the source, try the copies. A signature covers the digest,
+  // so it is valid in any registry, and the source may have deleted the image.
   if (reference.digest && (await atSource.catch(Boolean))) {
     for (const address of [...new Set(copies)].flatMap(
       it => readAddress(it) ?? [],

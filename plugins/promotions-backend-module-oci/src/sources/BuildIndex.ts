@@ -37,7 +37,10 @@ export interface Progress {
   waiting?: TaggedBuild[];
   /** Tags that were read and do not qualify, oldest first. Selecting by time sets `kind`. */
   skipped?: Array<LeftOut & { kind?: 'unusable' | 'undated' | 'earlier' }>;
-  /** Explains an image without a later build time, until one has it. */
+  /**
+   * Message about a tag that was skipped because its build time is missing or
+   * not later than the newest. Repeated until a poll finds a newer build.
+   */
   undated?: string;
 }
 

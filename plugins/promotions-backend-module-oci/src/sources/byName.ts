@@ -15,7 +15,10 @@ import {
  * later.
  */
 const MAX_SKIPPED_TAGS = 50;
-/** Unlisted tags stay seen, so that they are not new after a partial listing. */
+/**
+ * Maximum number of tags that still count as seen although the registry no longer lists
+ * them. A listing can be incomplete, and those tags must not look new when they return.
+ */
 const MAX_UNLISTED_TAGS = 1_000;
 
 /**
@@ -69,7 +72,8 @@ export async function selectByName(
         moved.includes(tag) || (seen !== undefined && !hashes.has(item)),
     )
     .map(([, tag]) => tag);
-  // The last artifact must be the newest, so lower ones wait for it.
+  // The last artifact of a poll must be the newest build, so postpone the lower
+  // tags if there is no such build to return.
   const lower = await read(
     newLower,
     builds.length === 0

@@ -122,7 +122,7 @@ export async function selectByTime(
     message ??=
       'No image has the required platforms and a build time. Set the label org.opencontainers.image.created, or change `select`.';
   }
-  // In the order of the tags, because they are read concurrently.
+  // Take the last note in tag order, because concurrent reads finish in any order.
   let undated = unread.flatMap(tag => notes.get(tag) ?? []).at(-1);
   if (
     builds.length === 0 &&

@@ -165,7 +165,8 @@ async function checkKnown(poll: Poll, tags: string[]) {
     !input.routine ||
     Date.now() - (before.checkedAt ?? 0) >= FULL_CHECK_INTERVAL_MS;
   const checkedAt = isFull && input.routine ? Date.now() : before.checkedAt;
-  // A followed tag needs the listing only to tell deleted from blocked.
+  // A subscription to a single tag lists the repository only if that tag is
+  // missing, to tell a deleted tag from a blocked one.
   const isTagMissing =
     selection.tag &&
     known.length > 0 &&
@@ -192,7 +193,8 @@ async function selectBuilds(
   { withdrawn, moved }: Withdrawals,
 ) {
   const byTime = isByTime(selection);
-  // Only the newest build is stored, so finding the next means reading all.
+  // If the newest build was withdrawn, read all tags again. The cursor stores
+  // only that build, so the next newest is unknown.
   const restarts =
     byTime &&
     withdrawn.some(

@@ -51,7 +51,7 @@ export function findUnusedTags(
   { waiting, skipped = [] }: Progress,
   selection: Selection,
 ) {
-  // The message explains a search that is still in progress.
+  // List none while tags are still being read, because the poll's message explains that.
   return unusedTags(waiting ? [] : [...tags].reverse(), returned.map(tagOf))
     .filter(tag => !skipped.some(({ name }) => name === tag))
     .map(name => ({ name, reason: whyUnused(selection) }));

@@ -134,7 +134,8 @@ function compareChart(
   const first = (result.firstDigests[tag] ||= digest);
   if (digest && digest !== first) {
     const reason = `Chart ${tag} was published again with other content. Publish changes under a new version.`;
-    // Also if it is withdrawn already, because each poll returns the newest chart again.
+    // Withdraw it even if it is already withdrawn, because each poll returns
+    // the newest chart again.
     result.withdrawn.push(
       ...items.map(({ artifact }) => ({ artifact, reason })),
     );
@@ -165,7 +166,8 @@ function compareDigests(
     const reason = `Tag ${tag} now points at another image.`;
     withdraw(result, replaced, { reason });
   } else if (current) {
-    // These strategies follow tags that move, so only moving back withdraws.
+    // These strategies expect tags to move. Withdraw the later images only if
+    // the tag has moved back to an earlier one.
     const later = items.slice(items.indexOf(current) + 1);
     const reason = `Tag ${tag} points at an earlier image again.`;
     withdraw(result, later, { reason });

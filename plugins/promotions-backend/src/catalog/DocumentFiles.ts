@@ -201,8 +201,8 @@ export class DocumentFiles {
 }
 
 /**
- * An annotation can refer to any file that the integrations can read, so only
- * a file that is meant as a pipeline is quoted.
+ * Adds source lines to the errors, but only if the file declares a Promotions `apiVersion`. An
+ * annotation can refer to any file that the integrations can read, and errors must not reveal it.
  */
 function withSourceLines(
   parsed: ParsedPipelines,

@@ -103,7 +103,7 @@ export class RepositoryPushes {
     const cloneUrls = topic.startsWith('bitbucketServer.')
       ? urls.map(bitbucketServerCloneUrl)
       : urls;
-    // After the documents, which may have moved a version field.
+    // Read the desired states after the documents, because the push may have moved a version field.
     await Promise.all(cloneUrls.map(each => this.options.pushed?.(each)));
   }
 

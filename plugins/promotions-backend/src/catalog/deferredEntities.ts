@@ -1,11 +1,19 @@
 import { DocumentReading } from '../database/Store';
 import { hostOf } from './references';
 
-/** With a sync per minute, 360 of the 1,000 an hour that Bitbucket Cloud allows. */
+/**
+ * Files read per host and sync. With one sync per minute, that uses 360 of the
+ * 1,000 requests per hour that Bitbucket Cloud allows.
+ */
 const FILES_PER_SYNC = 6;
-/** A host with more files gets a larger budget, so that none waits longer. */
+/**
+ * Maximum number of syncs between two reads of a file. A host with too many
+ * files for that gets a larger budget.
+ */
 const MAX_SYNCS_PER_ROTATION = 60;
-/** A document with errors ages faster: a fix or a recovery is expected. */
+/**
+ * A document with errors is reread this many times sooner, because a fix or a recovery is expected.
+ */
 const ERROR_AGE_FACTOR = 10;
 
 /**

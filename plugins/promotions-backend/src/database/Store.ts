@@ -455,7 +455,8 @@ export class Store {
   private withLimits(options: Partial<SnapshotOptions>): SnapshotOptions {
     const { freightLimit = this.limits.freight } = options;
     const { recentFreight = RECENT_FREIGHT } = this.limits;
-    // Few sizes, so that a cached snapshot serves most reads.
+    // Round the size up to `recentFreight` times a power of two. With few
+    // distinct sizes, a cached snapshot serves most reads.
     const doublings = Math.log2((options.recent ?? 0) / recentFreight);
     const recent = recentFreight * 2 ** Math.max(0, Math.ceil(doublings));
     return { ...options, freightLimit, recent };

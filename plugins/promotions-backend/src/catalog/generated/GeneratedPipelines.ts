@@ -156,7 +156,7 @@ export class GeneratedPipelines {
     await this.#lastScan;
     const { signal } = this.#stopped;
     if (!this.#candidates) {
-      // Other replicas have run all scans so far.
+      // This replica has no cached entities, because other replicas have run all scans so far.
       await this.syncAll(signal);
       return;
     }
@@ -189,7 +189,8 @@ export class GeneratedPipelines {
       entities.forEach(it => this.#candidates?.set(stringifyEntityRef(it), it));
       const plans = await this.#plan(generation, entities);
       await this.#saveChanged(plans, throttle, signal);
-      // An entity without a plan has a new document or template, which will continue the pipeline.
+      // Archive if the entity is gone or generates nothing. Skip an entity without a
+      // plan: it has a new document or template, which will continue the pipeline.
       const ended = [
         ...batch.filter((_, n) => !items[n]),
         ...plans.flatMap(it => (it.spec || it.isUpToDate ? [] : it.entityRef)),

@@ -193,7 +193,8 @@ export class PipelineIdentities {
         each => each.hasHistory && each.marks.some(m => uncheckedMarks.has(m)),
       )
       .map(({ entityRef }) => entityRef);
-    // The sync may not have reached, and archived, their pipelines yet.
+    // Check the catalog for the related entities. One may be gone although its
+    // pipeline is still active, because the sync has not archived it yet.
     const present = await this.#findEntities(related);
     const vanishing = related.filter(ref => {
       const entity = present.get(ref);

@@ -22,8 +22,9 @@ export async function wakeIfRulesChanged(
 }
 
 /**
- * Makes all pipelines due if a replica with other rules has started since, because
- * this one may have taken the passes that it requested.
+ * Makes all pipelines due if a replica with other rules has started since this
+ * one did. Called at shutdown, because this replica may have run, with its
+ * outdated rules, the passes that the other one requested.
  */
 export async function wakeIfRulesReplaced(
   tx: Knex,

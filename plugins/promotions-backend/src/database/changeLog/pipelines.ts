@@ -202,7 +202,8 @@ export async function recordOutsideChanges(
     const { repository, branch, commit, author } = git ?? {};
     const environment = environments.get(stage) ?? stage;
     const logged = commit ? await entriesOfCommit(tx, commit) : [];
-    // The merge of an edited pull request is also the commit of its promotion.
+    // If a user has edited a promotion's pull request, the merge commit is already
+    // logged for that promotion, but must also be logged as an outside change.
     const isEdited = (entry: ChangeLogEntry) =>
       entry.pipelineId === pipelineId &&
       entry.stage === stage &&

@@ -171,7 +171,7 @@ function showsWrite(work: LoggedWork): boolean {
   return (
     ownWrites(work.steps).length > 0 ||
     phase === 'Succeeded' ||
-    // A retry inherits the flag from the promotion whose steps it reuses.
+    // Ignore the flag on a retry, which inherits it from the promotion whose steps it reuses.
     (wroteToEnvironment === true && retryOf === undefined)
   );
 }

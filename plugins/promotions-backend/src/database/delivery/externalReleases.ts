@@ -21,7 +21,10 @@ export function isExternalReleaseId(id: string): boolean {
   return id.startsWith(ID_PREFIX);
 }
 
-/** Lists the releases among the new timeline entries. A first sighting is none. */
+/**
+ * Lists the releases among the new timeline entries. The first version that is
+ * seen in a stage does not count as a release.
+ */
 export function listExternalReleases({
   appended,
 }: Pick<PipelineChanges, 'appended'>) {

@@ -31,7 +31,7 @@ import { unhealthySince } from './unhealthySince';
 /** Maximum number of skipped freight read for a stage, oldest first. */
 export const MAX_SKIPPED_FREIGHT = 50;
 
-/** Records deployments from releases and rollbacks by hand, or makes no query. */
+/** Records deployments from releases and manual rollbacks. Makes no query if there are none. */
 export async function recordDeployments(
   tx: Knex,
   pipelineId: string,
@@ -61,7 +61,8 @@ export async function recordDeployments(
       records = withProgress(entered.records, promotionId, progress, time, [
         origin,
       ]);
-      // A run that never succeeded has failed since its deployment.
+      // Look up when the outage began only if the run had succeeded before.
+      // Otherwise, it has been failing since its deployment.
       if (run?.firstSucceededAt) {
         records = await datedOutages(
           tx,
@@ -135,7 +136,8 @@ async function enterRelease(
   if (continued) {
     return { records, promotionId: continued.partOf ?? continued.promotionId };
   }
-  // A failed sync leaves the earlier version running, and is still rolled back.
+  // Promoting the version that already runs is no deployment, unless it rolls back the latest
+  // one. That happens after a failed sync, which leaves the earlier version running.
   if (wasRunning && !(latest && rolledBack.includes(latest.freight))) {
     return { records, promotionId };
   }

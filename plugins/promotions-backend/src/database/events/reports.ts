@@ -68,8 +68,8 @@ export function newReports(tx: Knex): Knex.QueryBuilder {
 }
 
 /**
- * Omits a deferred report until the engine has processed its unresolved event,
- * because settling that would discard the resolved one.
+ * Selects the unresolved reports. Omits a deferred report while its row still has a pending
+ * event: when the engine settles that event, it would discard a newly resolved one.
  */
 function unresolved(tx: Knex): Knex.QueryBuilder {
   return tx('deployment_events as e').whereRaw(UNRESOLVED).whereNull('e.event');

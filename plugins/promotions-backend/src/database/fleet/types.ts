@@ -36,7 +36,9 @@ export interface FleetStage
    */
   current: Array<Omit<MatrixCurrent, 'behind'> & Rank>;
   serving?: { version: string; ranks: Rank[] };
-  /** The stage has an arrow for a caller who can view one of these stages. */
+  /**
+   * The matrix shows the suggestion in `next` only to a caller who can view one of these stages.
+   */
   stagesWithSuggestion?: string[];
   /** From this time on, `next` may be outdated although the row is current. */
   nextValidUntil?: string;

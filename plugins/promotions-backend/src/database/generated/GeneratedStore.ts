@@ -124,8 +124,9 @@ async function lockDeclaring(tx: Knex, refs: string[]): Promise<string[]> {
 }
 
 /**
- * Selects the pipeline to continue. A team's own stays archived until its document
- * returns. One that only had an invalid file still has its generated document.
+ * Selects the stored pipeline that a generated document continues. A team's own pipeline
+ * is not selected, and stays archived until its document returns. One whose file was
+ * never valid is selected, because its active document is still the generated one.
  */
 function findGenerated(rows: PipelineRow[]): PipelineRow | undefined {
   return (

@@ -162,7 +162,8 @@ export class FingerprintStore {
           });
         }
       }
-      // Without freight, the pause has delayed nothing.
+      // Wake the pipelines whose automation was paused for the comparison. One
+      // without freight had nothing to promote, so it needs no pass.
       const delayed = checked.filter(row => row.has_freight);
       await wakePipelines(
         tx,

@@ -39,7 +39,8 @@ export async function renameInRules(
           ...('selection' in renamed && {
             selection: toOptionalJson(renamed.selection),
           }),
-          // An open form must not save the former name again.
+          // Change the update time, so that a form that was opened before the
+          // rename gets a conflict instead of saving the former name again.
           updated_at: now.getTime(),
           updated_by: ENGINE_ACTOR,
         });

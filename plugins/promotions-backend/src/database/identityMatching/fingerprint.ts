@@ -103,7 +103,8 @@ function writtenMarks(stage: Stage, declared: DeclaredPipeline): Mark[] {
     { id, entityRef, name: pipeline.name },
     entity,
   );
-  // A place that still depends on the entity is the same only within that entity.
+  // Prefix a path or address with the entity if it has an unresolved expression that
+  // reads the entity. The same text names another location for each entity.
   const scopeOf = (text: string) =>
     text.includes('${{') && /\bentity[.[]/.test(text) ? `${entityRef} ` : '';
   const addresses = [...named.addresses]
@@ -116,7 +117,8 @@ function writtenMarks(stage: Stage, declared: DeclaredPipeline): Mark[] {
   const files = paths
     .slice(0, MAX_MARKS)
     .map(path => scopeOf(path) + posix.normalize(path));
-  // The files are in the repositories that it clones, and not in a registry that they mention.
+  // Pair the files only with the repositories that the stage clones, and not
+  // with other addresses that it names, such as an image registry.
   const cloned = knownSteps(
     stage,
     knownValues(stage, { id, entityRef, name: pipeline.name }, entity),

@@ -42,7 +42,8 @@ export function repositoryOf(location: string): string {
 export function hasSameHome(a: Partial<Entity>, b: Partial<Entity>): boolean {
   const [first, second] = [a, b].map(entity => {
     const location = catalogFileOf(entity);
-    // Administrators configure all other kinds, and paths vary between machines.
+    // Compare only `url:` locations. Only administrators can configure other
+    // kinds, such as `file:`, and their paths vary between machines.
     return location?.startsWith('url:') ? repositoryOf(location) : undefined;
   });
   return first === second;

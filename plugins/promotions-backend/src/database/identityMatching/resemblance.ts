@@ -113,8 +113,8 @@ export class Resemblances {
         }
       }
     }
-    // A copy within the entity can discover the restricted versions, even if
-    // other entities share the subscription.
+    // Within one entity, a shared subscription always counts, even if other entities use it
+    // too. A copy of a pipeline would discover the versions that the original has restricted.
     for (const other of this.#restricted.get(subject.entityRef) ?? []) {
       const subscriptions = other.marks.filter(
         mark => kindOf(mark) === 'subscription' && subject.marks.includes(mark),
@@ -154,7 +154,8 @@ export class Resemblances {
 
   #resembles(subject: Fingerprinted, other: Fingerprinted, marks: Mark[]) {
     const { isNew, marks: gained = [] } = subject.unchecked ?? {};
-    // Otherwise a harmless first document would be a way around the check.
+    // Compare an existing pipeline like a new one if it gains a mark of a restricted pipeline.
+    // Otherwise, a user could bypass the check by registering a harmless document and editing it.
     const takesOverPlace =
       other.hasRestrictions && marks.some(mark => gained.includes(mark));
     const kinds = new Set(marks.map(kindOf));

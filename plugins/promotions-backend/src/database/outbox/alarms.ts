@@ -53,7 +53,7 @@ export async function listAlarms(
   }));
 }
 
-/** Keeps a later alarm of the same scope. */
+/** Deletes an alarm, unless a later one of the same scope has replaced it. */
 export async function deleteAlarm(tx: Knex, alarm: Alarm): Promise<void> {
   await tx('alarms')
     .where({ ...keyOf(alarm), raised_at: toMillis(alarm.at) })

@@ -22,7 +22,10 @@ import { queueInsert } from '../sql/batchedInserts';
 import { Alert, OutboxMessage, toMessage } from '../types/outboxMessages';
 import { lockExclusively } from '../sql/advisoryLocks';
 
-/** Publishing an event costs more than saving its pipeline, so a rollout goes first. */
+/**
+ * Delay of quiet entries, so that a template rollout can save its pipelines
+ * first. Publishing an event costs more than saving its pipeline.
+ */
 export const QUIET_DELAY_MS = 60_000;
 
 interface OutboxRow {
@@ -118,7 +121,10 @@ function rowsOf(
   ];
 }
 
-/** Notifications are sent in any order, so a success carries the resolution of its stage. */
+/**
+ * Adds the resolved problems to the alerts. If the stage also has a success alert, that
+ * carries the resolution, because two separate notifications could be sent in either order.
+ */
 function withResolutions(
   endings: Alert[],
   resolutions: Resolution[],

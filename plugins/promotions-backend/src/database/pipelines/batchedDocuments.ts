@@ -64,7 +64,8 @@ export async function saveOnlyDocuments(
     if (row.document !== null && hasNewRevision(existing, row)) {
       const planned = Number(existing?.wake_at ?? Infinity);
       row.wake_at = Math.min(planned, wakeAt.getTime());
-      // Otherwise extended conditions would postpone this wake-up indefinitely.
+      // Clear this, or `postponeWakeUps` would take the wake-up for the expiry
+      // of a condition, and postpone it whenever that condition is extended.
       row.expiry_at = null;
     }
     return { update, all, known: existing, row };

@@ -304,7 +304,10 @@ async function readLast(
   );
 }
 
-/** Steps that have left an unhealthy rollout to the health check succeed with its recovery. */
+/**
+ * Returns the phase that dependency gates see. The steps can succeed while the rollout is still
+ * unhealthy, and leave it to the health check. That counts as failed until the rollout recovers.
+ */
 function resolvePhase({ phase, landing, deployed }: LastRow) {
   const isOpen = landing && fromJson<Landing>(landing).rollout && !deployed;
   return phase === 'Succeeded' && isOpen ? 'Failed' : phase;

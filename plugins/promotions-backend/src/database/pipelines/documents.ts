@@ -339,7 +339,8 @@ export function entriesOf(
   if (before && hasMoved(before, after)) {
     add('The document has moved.', { kind: 'document.moved', data });
   }
-  // An outage notifies no one, so an error that it was hiding is a new entry.
+  // Add an entry if a real error follows an outage of the host. The document
+  // was already marked as broken, but an outage notifies no one.
   const isRevealed =
     before !== undefined &&
     isTransientFailure(fromJson(before.document_errors)) &&

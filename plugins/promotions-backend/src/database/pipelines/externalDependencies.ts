@@ -31,7 +31,8 @@ export async function readExternalRelease(
     .where({ 's.pipeline_id': pipelineId, 's.stage': stage, 's.since': since })
     .whereRaw('s.is_current')
     .first('f.*', 'r.deploy');
-  // Without a row, a version that the origin has not found yet has replaced it.
+  // No row means that the release was replaced by a version that the origin has
+  // not discovered yet, which counts as a running release.
   if (!row || !(hasPassed(row.deploy) || row.deploy === 'Failed')) {
     return { running: true };
   }

@@ -66,8 +66,8 @@ export function toOriginNotes(pipeline: Origins, rows: NotesRow[]) {
 }
 
 /**
- * Stores the results of an origin's polls, and wakes the pipeline if one starts
- * or stops failing. Another message is no reason, because it may contain a time.
+ * Stores the results of an origin's polls, and wakes the pipeline if one starts or stops
+ * failing. A changed error message does not wake it, because messages can contain a timestamp.
  */
 export async function savePolls(
   tx: Knex,

@@ -78,7 +78,8 @@ export async function followStageRename(
     return [];
   }
   const [from, to] = [rename.from.name, rename.to.name];
-  // Merging would give the stage the approvals and verifications of another.
+  // Do not move the records if the new name already has some. The stage would
+  // get the approvals and verifications of the earlier stage with that name.
   const isTaken = await hasRecords(tx, after.id, to);
   if (!isTaken) {
     await moveRecords(tx, after.id, rename);
@@ -151,7 +152,8 @@ async function moveRecords(tx: Knex, pipelineId: string, rename: StageRename) {
     await rowsOf(table, from).update({ stage: to });
   }
   for (const table of ['promotions', 'tasks']) {
-    // Its worker knows the earlier name. Another takes over once the lease expires.
+    // Invalidate the leases, because their workers still use the old stage
+    // name. Another worker takes over once a lease expires.
     await rowsOf(table).whereNotNull('lease_worker').increment('fence');
     await rewrite<PromotionPlan>(
       rowsOf(table),

@@ -23,8 +23,8 @@ import { moveStays, moveStepApprovals } from './releaseFacts';
 import { moveRuns } from './runs';
 
 /**
- * The order matters: a run keeps its promotion, and both keep the stays and
- * approvals of their freight.
+ * The order matters: a promotion is not archived while a run refers to it, and stays
+ * and approvals are not archived while their freight has a run or a promotion.
  */
 const MOVES = [
   moveRuns,
@@ -71,8 +71,8 @@ export async function archivePipeline(
       });
     }
   }
-  // The lock excludes a change that is about to refer to a stored part. Parts
-  // go before overrides, which a snapshot may still have.
+  // Lock the pipeline, so that no concurrent change starts to refer to a part that is pruned. Prune
+  // parts before overrides, because a snapshot may still have an override that needs them.
   const pipeline = tx('pipelines').where({ id: pipelineId }).select('id');
   if ((await lockRows(tx, pipeline, 'pipelines')).length > 0) {
     await prunePlanParts(tx, pipelineId);

@@ -13,9 +13,9 @@ import {
 } from './records';
 
 /**
- * Archives the ended stays of verified freight. Its verification has the
- * longest soak and the end of the last stay, and is never archived. The stays
- * of other freight count if it is verified later.
+ * Archives the ended stays of verified freight. Decisions no longer need them, because the
+ * verification, which is never archived, records the longest soak and the end of the last
+ * stay. The stays of unverified freight are kept, because they count if it is verified later.
  */
 export async function moveStays(
   tx: Knex,
