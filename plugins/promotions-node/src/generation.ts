@@ -17,14 +17,14 @@ export interface GeneratedSpec<State = unknown> extends Pick<
   finalStages?: string[];
 }
 
-/** The places that a team's own document could use. */
+/** Checks which registries and folders a team's own document would be allowed to access. */
 export interface DraftAccess {
   /** @param image - an image repository, without a tag */
   mayPoll(image: string): boolean;
   mayFillIn(repository: string, folder: string): boolean;
 }
 
-/** The start of a team's own document. */
+/** A draft from which a team can write its own pipeline document. */
 export interface DraftSpec {
   /** Each stage has all keys of its `promotion`. */
   spec: {
@@ -37,7 +37,7 @@ export interface DraftSpec {
   notes: string[];
 }
 
-/** Matches entities with one reading of the deployment tool. */
+/** Matches entities against one snapshot of the deployment tool's objects. */
 export interface Generation<State = unknown> {
   instances: GenerationReport['instances'];
   /** @param entity - the stored fields of the entity */

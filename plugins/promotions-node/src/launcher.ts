@@ -15,7 +15,7 @@ export type LaunchResult =
   | { kind: 'tooMuchOutput' }
   | { kind: 'failed'; message: string; code?: string };
 
-/** Without `launch`, it kills the program. */
+/** A message to the launcher. Without `launch`, it kills the program with that `id`. */
 type Request = { id: number; launch?: Launch };
 type Response = { id: number; pid?: number; result?: LaunchResult } | 'idle';
 

@@ -117,7 +117,10 @@ export interface PlannedPush {
 
 /** A commit whose changes are about to reach another branch. */
 export interface PlannedMerge {
-  /** The merge bases, unless all files are replaced, then the branch's head. */
+  /**
+   * The merge bases, followed by the head of the target branch. Only that head
+   * if the change replaces all files.
+   */
   bases: string[];
   head: string;
   reader: CommitReader;

@@ -2,7 +2,10 @@ const MIN_DELAY_MS = 1_000;
 const MAX_DELAY_MS = 60 * 60 * 1000;
 /** Used if the forge does not specify a delay. */
 const DEFAULT_DELAY_MS = 60_000;
-/** September 2001 as a Unix time, and 31 years as a duration. */
+/**
+ * Distinguishes a Unix time from a number of seconds in a reset header. This
+ * value is September 2001 as a time, and 31 years as a duration.
+ */
 const MIN_UNIX_TIME = 1_000_000_000;
 
 /** Returns the milliseconds that a rate-limited response asks the client to wait. */

@@ -426,8 +426,9 @@ export interface StepRunner<
     secrets: string[],
   ): boolean;
   /**
-   * Whether the step only quotes `promotion.id`, so that no other step depends
-   * on the ID that it used.
+   * Whether the step uses `promotion.id` only as text, as in a commit message.
+   * No other step then depends on that ID, so a retry, which has a new ID, can
+   * reuse the step's result.
    *
    * @internal
    */

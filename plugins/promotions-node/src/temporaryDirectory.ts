@@ -12,7 +12,10 @@ export function setTemporaryDirectory(directory: string | undefined): void {
   configured.directory = directory;
 }
 
-/** The working directory, which may be the only writable one, if it exists. */
+/**
+ * Returns the configured working directory if it exists, because it may be the
+ * only writable one. Falls back to the system's temporary directory.
+ */
 export function temporaryDirectory(): string {
   const { directory } = configured;
   return directory && existsSync(directory) ? directory : tmpdir();

@@ -9,7 +9,10 @@ export interface WatchHandle extends WatchedCondition {
    * of the watch
    */
   onRead?(isLive: boolean): void;
-  /** Whether a commit that leaves the cluster as it is cannot change the version. */
+  /**
+   * Whether the watch can ignore a change in which only the deployed commit
+   * differs. True if the images alone identify the stage's version.
+   */
   ignoresCommits?(): boolean;
 }
 
@@ -19,7 +22,10 @@ export interface WakeContext {
   wake?(): Promise<void>;
 }
 
-/** The part of the extension point that adds a module's streams to the health. Not in the stable API. */
+/**
+ * The part of the extension point that reports a module's watch streams in the
+ * plugin's health status. Not in the stable API.
+ */
 export interface StreamRegistry {
   addStreamMonitor(monitor: StreamMonitor): void;
 }

@@ -20,7 +20,8 @@ export async function networkFetch(
     method: request.method,
     headers,
     body: (await request.text()) || undefined,
-    // The request's own signal stops following it once the request is collected.
+    // Prefer the caller's signal: `request.signal` stops following it once
+    // `request` is garbage collected.
     signal: init?.signal ?? request.signal,
     maxBytes: MAX_BYTES,
   });

@@ -61,7 +61,8 @@ type Connect = (callback: buildConnector.Callback) => void;
 async function tunnel(target: string, via: Via): Promise<Duplex> {
   const headers = { host: target, ...proxyHeaders(via.proxy) };
   const { statusCode, socket } = await viaProxy(via, (connect, { Client }) => {
-    // By itself, the client would expect a certificate for the `host` header.
+    // Without a custom `connect`, the client would check the proxy's
+    // certificate against the `host` header, which names the target.
     const client = new Client(via.proxy.origin, {
       connect: (_, done) => connect(done),
     });
@@ -76,7 +77,10 @@ async function tunnel(target: string, via: Via): Promise<Duplex> {
   return socket;
 }
 
-/** Opens a connection that is aborted with the request only until it is open. */
+/**
+ * Opens a connection through the proxy. The request's signal can abort the
+ * attempt to connect, but does not close the connection once it is open.
+ */
 async function viaProxy<T>(
   { proxy, signal }: Via,
   open: (connect: Connect, undici: typeof import('undici')) => Promise<T>,

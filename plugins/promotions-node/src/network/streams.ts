@@ -5,7 +5,10 @@ import { OutboundRequest } from '../outbound';
 
 const MAX_IDLE_MS = 60_000;
 
-/** The streams whose chunks each have their own memory. */
+/**
+ * The response streams from `downloadStream`. Their chunks share no memory, so
+ * `sendUpload` can free each one after sending it.
+ */
 const downloads = new WeakSet<Readable>();
 
 /** Prepares the body of a response for a caller that reads it as a stream. */
@@ -24,7 +27,8 @@ export function sendUpload(
 ): Promise<void> {
   const wrongSize = () =>
     new Error(`The content does not have its declared size of ${size} bytes.`);
-  // The caller may still need the chunks of any other stream.
+  // Free chunks only if they come from a download that nothing else reads. The
+  // caller may still need the chunks of any other stream.
   const ownsChunks =
     downloads.has(content) &&
     content.readable &&
@@ -65,8 +69,9 @@ export function sendUpload(
 }
 
 /**
- * The HTTP parser listens first, and copies the body out of each chunk. If it
- * did not, the upload would fail for its size, and never send wrong bytes.
+ * Frees the raw chunks of a download's socket. This is safe because the HTTP
+ * parser's listener runs first, and copies the body out of each chunk. If it
+ * did not, the upload would fail its size check instead of sending wrong bytes.
  */
 function releaseSocketChunks(incoming: IncomingMessage): void {
   const { socket } = incoming;

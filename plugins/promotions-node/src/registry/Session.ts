@@ -204,7 +204,8 @@ export class Session {
       return undefined;
     }
     const token = this.cache.get<CachedToken>(this.#tokenKey(service));
-    // An upload cannot be repeated, and directly follows another request.
+    // An upload uses the cached token regardless of its expiry: it directly
+    // follows another request, and its stream cannot be sent a second time.
     return token && (upload || token.until > Date.now())
       ? token.authorization
       : this.#newToken(challengeKey, service);
@@ -250,7 +251,8 @@ export class Session {
     }
     const response = await this.#send(service.href, {}, basic);
     if (response.status === 404) {
-      // This says nothing about the repository.
+      // A 404 from the token service does not mean that the repository is
+      // missing.
       throw unexpectedResponse(response, 'a token');
     }
     if (basic && response.status === 401) {
@@ -318,7 +320,8 @@ export class Session {
       return response;
     }
     const credentials = this.#credentials();
-    // Without a token service, every request is a login.
+    // Without a token service, the credentials are sent with every request, so
+    // a 401 means that the login was rejected.
     const isLogin = credentials !== undefined && !this.#loginUrl();
     throw statusError(status, credentials, isLogin && status === 401);
   }
@@ -331,7 +334,8 @@ export class Session {
     const { outbound, repository, signal, basic, isCloudIdentity, push } =
       this.options;
     const { origin } = new URL(repository);
-    // The token of a cloud identity is also valid for the vendor's other APIs.
+    // Never send the token of a cloud identity to another host, because it is
+    // also valid for the cloud vendor's other APIs.
     if (
       isCloudIdentity &&
       authorization === basic &&

@@ -42,7 +42,7 @@ export function addressOf(repository: string): Address {
   return address;
 }
 
-/** The name of a repository's registry in an outage. */
+/** Returns the name under which an outage of the repository's registry is reported. */
 export function registryName({ repository }: { repository: string }): string {
   return `Registry ${splitRepository(repository).host}`;
 }

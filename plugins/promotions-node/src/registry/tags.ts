@@ -32,7 +32,9 @@ export async function listTags(
       // Google returns all tags at once, with the details of every manifest.
       maxBytes: 32 * 1024 * 1024,
       read: readPage,
-      // ECR accepts only its own tokens as `last`.
+      // Without a link to the next page, the query is a guess that passes a tag
+      // as `last`. ECR rejects that, because it accepts only its own tokens, so
+      // treat it as the end of the list.
       ifRejected: isGuess ? { tags: [] } : undefined,
       // Do not cache a last page that may be full: its ETag does not change
       // when another page is added.

@@ -1,6 +1,9 @@
 const INACTIVE_AFTER_MS = 2 * 60_000;
 const INPUT_EVENTS = ['pointermove', 'pointerdown', 'keydown', 'wheel'];
-/** Shorter intervals follow work in progress, which users watch without input. */
+/**
+ * Polls with a shorter interval are never slowed. They track work in progress,
+ * which users watch without touching the page.
+ */
 const MIN_SLOWED_MS = 3_000;
 const MAX_SLOWED_MS = 30_000;
 const SLOWDOWN_FACTOR = 3;

@@ -18,7 +18,9 @@ export function useComponentName() {
     const ref = shortRef(entityRef);
     const details = [
       ref.includes('/') && ref !== component && ref.split('/')[0],
-      // A pipeline that never had a valid document is named after its location.
+      // Add the pipeline's title unless its name is the component's, or is a
+      // path: a pipeline that never had a valid document is named after its
+      // location.
       name !== lastSegment(entityRef) && name === lastSegment(name) && title,
     ].filter(Boolean);
     return details.length > 0

@@ -26,14 +26,15 @@ import { useMetrics } from './useMetrics';
 import { METRICS } from './useMetricFormatter';
 import styles from './Delivery.module.css';
 
-/** The choices that are no environment. */
+/** Options of the environment selector for the final stages and for all stages. */
 const FINAL = '*final';
 const ALL = '*';
 
 /**
- * Delivery metrics of all pipelines of an entity, for its tab. The figures start
- * with the final stages, as on the page. They appear below the stage cards, so
- * they also name the failures of other stages, and refresh when a stage run changes.
+ * Delivery metrics of all pipelines of an entity, for its tab. Like the metrics
+ * page, it shows the final stages by default. To stay consistent with the stage
+ * cards above it, it also names the failures of other stages, and refreshes
+ * when a stage run changes.
  */
 export function EntityDelivery({ board }: { board: Board }) {
   const t = useTexts();

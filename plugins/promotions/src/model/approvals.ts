@@ -158,7 +158,8 @@ function ownDecision(
 /**
  * Returns the requester of the pending or running promotion of the freight.
  *
- * @param gate - The step of a task asks after its promotion has ended.
+ * @param gate - If this is a step's approval, the last promotion is searched
+ * too, because a task's step requests approval after the promotion has ended.
  */
 export function requesterOf(
   stage: Pick<BoardStage, 'promotion' | 'queue' | 'lastPromotion'>,

@@ -66,7 +66,9 @@ export function buttonActions(stage: BoardStage): ButtonAction[] {
 /** Returns the text of a finding's first action, unless a button says as much. */
 export function adviceBesideButtons(finding: Finding): string | undefined {
   const { kind = '', text } = finding.actions.at(0) ?? {};
-  // Failing pods notify nobody yet, but a reader can already find their cause.
+  // Failing pods do not count as needing attention yet, so `adviceOf` would
+  // omit this advice. Show it anyway, so that the user can already look for the
+  // cause.
   if (kind === 'checkPods') {
     return text;
   }

@@ -97,7 +97,10 @@ export function jointRequirements(decision: Decision): Requirement[] {
   return [...worst.values()];
 }
 
-/** Returns the plan digests of all members. The first of each is its own. */
+/**
+ * Returns the plan digests of all members, separated by commas. A member's
+ * `plan` lists its own digest first, followed by those of the other members.
+ */
 export function jointPlan(decision: Decision): string | undefined {
   return (
     memberDecisions(decision)

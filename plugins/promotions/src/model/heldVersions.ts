@@ -1,6 +1,9 @@
 import { HeldVersions } from '@promotions/backstage-plugin-promotions-common';
 
-/** Whether `all` has every version of `part`, and its unmatched value. */
+/**
+ * Whether `all` contains every version of `part`, and the same `value`. That is
+ * an unmatched value: a tag or commit that matches no known version.
+ */
 export function includesHeld(
   all: HeldVersions | undefined,
   part: HeldVersions,

@@ -24,7 +24,7 @@ export interface PromotionWithOutcome {
   endedAt?: string;
 }
 
-/** The problem of a release takes the place of its state. */
+/** The status to display: the release's problem if it has one, and otherwise its state. */
 type ReleaseStatus =
   ReleaseState | NonNullable<ReleaseOutcome['problem']> | 'Withdrawn';
 
@@ -84,7 +84,8 @@ export function releaseOf(
   const { finishedAt } = promotion;
   const end =
     run?.finishedAt ?? (outcome.runId === undefined ? finishedAt : undefined);
-  // The run of a version that was already current can have ended earlier.
+  // If the version was already current, its stage run may have ended before
+  // this promotion did, so use the later of the two times.
   const endedAt = end && finishedAt && end < finishedAt ? finishedAt : end;
   return {
     promotion,
@@ -158,7 +159,9 @@ export function rolledBackFrom(
   if (recorded.length > 0) {
     return recorded[0];
   }
-  // The backend also recognizes returns that were not recorded as rollbacks.
+  // The backend also marks a release as rolled back if the stage returned to an
+  // older version without a recorded rollback. Detect that case from the
+  // stage's previous release.
   const freight = freightById.get(promotion.freight[0]);
   const origin = freight?.origin;
   const ofOrigin = ({ promotion: other }: PromotionWithOutcome) =>
@@ -172,7 +175,9 @@ export function rolledBackFrom(
         ofOrigin(other),
     );
   const from = before && ofOrigin(before);
-  // After a rollback by hand, the next release usually moves forward.
+  // Require an older version, because the previous release may have been rolled
+  // back outside Promotions. This release is then usually a newer version, and
+  // not the rollback.
   return freight &&
     from &&
     isOlder(freight, freightById.get(from)) &&

@@ -19,8 +19,10 @@ export function isInHeadline({ serving }: BoardStage, freight: string) {
 }
 
 /**
- * Returns the fact that one version of the headline rests on. `serving.source`
- * is the least certain fact of all targets and origins.
+ * Returns how one version of the headline is known: from serving pods, from
+ * what a target was given, or else from `serving.source`. That field alone is
+ * too coarse, because it is the least certain source among all targets and
+ * origins.
  *
  * @param freight - Optional. Defaults to the value that matches no version.
  */
@@ -43,7 +45,8 @@ export function findSource(
 /** Whether the stage is settled and healthy. Only then may a badge be green. */
 export function isSettledAndHealthy(stage: BoardStage): boolean {
   const { serving, current } = stage;
-  // No check has seen a version that only git has.
+  // If the headline's version is known only from git, no health check has
+  // covered it.
   const isOnlyInGit =
     serving?.source === 'git' &&
     (serving.value !== undefined ||

@@ -36,7 +36,8 @@ function updateHistory() {
     entryUrl = location.href;
     window.addEventListener('popstate', onEntryLeft, { once: true });
   } else if (dialogs.length === 0 && !isRemovingEntry) {
-    // Going back would undo a navigation that the dialog has caused.
+    // Remove the dialog's history entry only if the URL is unchanged. If the
+    // dialog has navigated elsewhere, going back would undo that navigation.
     if (entryUrl === location.href) {
       isRemovingEntry = true;
       history.back();

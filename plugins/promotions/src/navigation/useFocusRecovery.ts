@@ -75,7 +75,8 @@ function focusNearest(trail: HTMLElement[]): void {
           { once: true },
         );
       }
-      // A ring around a whole page or dialog points at nothing.
+      // Hide the focus ring on a whole page or dialog, where it would indicate
+      // no control.
       if (element === trail.at(-1)) {
         element.style.outline = 'none';
       }

@@ -9,7 +9,8 @@ function columnOf<Column extends 'label' | 'sentence'>(column: Column) {
   ) as { [Name in FindingKind]: (typeof FINDINGS)[Name][Column] };
 }
 
-// These labels were released under `stageCard.blocker`.
+// These labels have their keys under `stageCard.blocker` instead of
+// `stageStatus`, because apps may translate them there.
 const {
   syncWindow,
   waiting,

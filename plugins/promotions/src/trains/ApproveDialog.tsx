@@ -14,7 +14,10 @@ import { useRowName } from './planColumns';
 import { VersionChange } from './versions';
 import shared from '../ui/shared.module.css';
 
-/** Shows the members that the user may approve. The decision is bound to them as they were when it opened. */
+/**
+ * Shows the members that the user may approve. The decision applies to the
+ * members and plans as they were when the dialog opened.
+ */
 export function ApproveDialog(props: {
   train: Train;
   onClose(): void;

@@ -18,7 +18,10 @@ export interface MemberTask {
   members: TrainMember[];
 }
 
-/** Confirms that members are retried, replaced, left out or passed. */
+/**
+ * Confirms an action on members of a train: retry them, replace their versions,
+ * leave them out, or let later waves start without waiting for them.
+ */
 export function ContinueDialog(
   props: MemberTask & { trainId: string; onClose(): void; onChanged(): void },
 ) {

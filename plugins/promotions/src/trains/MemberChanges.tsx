@@ -18,7 +18,9 @@ export function MemberChanges({
     <>
       {freight.map(({ id, origin }) => {
         const from = replaces.find(it => it.origin === origin)?.id;
-        // A stage that has the version has no changes towards it any more.
+        // Once the promotion has started, the stage may already have the
+        // version, and comparing with the stage would show no commits. Compare
+        // with the replaced version instead.
         return hasStarted && from ? (
           <PastCommits key={id} pipelineId={pipeline.id} from={from} to={id} />
         ) : (

@@ -74,7 +74,9 @@ function Draft({
         openTrain((await api.createTrain(request, { idempotencyKey })).id),
       ))
     ) {
-      // The key of a refused train would return that one again. If the response was only lost, the preview finds the train.
+      // Use a new idempotency key, because the old one would return the refused
+      // train again. If the train was created and only the response was lost,
+      // the refreshed preview finds it.
       setIdempotencyKey(newIdempotencyKey());
       refresh();
     }

@@ -12,7 +12,10 @@ import { NotesDialog } from './NotesDialog';
 import { RollBackDialog } from './RollBackDialog';
 import styles from './trains.module.css';
 
-/** Returns what lets a stopped train go on, if the user may do it for all members that have stopped it. */
+/**
+ * Returns the action that resumes a stopped train, if the user may take it on
+ * every member that has stopped the train.
+ */
 function findRemedy({
   state,
   members,

@@ -21,7 +21,10 @@ const TONES = {
   rolledBack: 'neutral',
 } as const;
 
-/** An undo releases earlier versions, which its readers call a rollback. */
+/**
+ * A train that undoes another one releases earlier versions, so it is labeled
+ * as a rollback.
+ */
 const IN_UNDO = { running: 'rollingBack', released: 'rolledBack' } as const;
 
 function inUndo<S extends string>(state: S, isUndo: boolean) {

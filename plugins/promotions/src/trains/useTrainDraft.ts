@@ -57,7 +57,10 @@ export function useTrainDraft(scope: TrainScope, environment: string) {
     isCurrent: preview.data?.revision === revision,
     choose: (row: TrainPlanRow, choice: Partial<Choice>) =>
       change([row], () => choice),
-    /** The waves are numbered without gaps, so moving one member fixes the waves of all. */
+    /**
+     * Moves a member to a wave. It also pins the wave of every other member,
+     * because waves are numbered without gaps and could otherwise shift.
+     */
     move: (row: TrainPlanRow, wave: number) =>
       change(preview.data?.rows.filter(it => it.wave) ?? [], it => ({
         wave: it.id === row.id ? wave : it.wave,

@@ -11,7 +11,9 @@ export function describeResources(
     const parts = limits.filter(Boolean).join('; ');
     return parts ? t('resources.limited', { whole, parts }) : whole;
   };
-  // In a path, `*` does not cross a slash, so only a prefix reads as a name.
+  // Describe only a prefix pattern such as `apps/*` in words. Other patterns
+  // are shown as written, because `*` in a path does not match a slash, unlike
+  // in a name.
   const pathText = (path: string) =>
     /^[^*?]+\*$/.test(path) ? patternsText([path], t) : path;
   const inPaths = (paths?: string[]) =>

@@ -15,7 +15,8 @@ export function FreezeFields(props: {
   const { field, ruleId } = props;
   const windows = fieldOf(field, 'windows');
   const [isList] = useState(windows.value.length !== 1);
-  // A start that does not depend on the browser's clock.
+  // A new freeze without a start begins now. Preview it with the epoch as its
+  // start, so that the result does not depend on the browser's clock.
   const fields = {
     windows: ruleId ? windows.value : withStart(windows.value, new Date(0)),
   };

@@ -124,7 +124,9 @@ function Criteria(props: {
   const selection = orEmpty(fieldOf(field, 'selection'), {});
   const environmentLabels = selectionLabels('environments', t);
   const isFreeze = kind === 'freeze';
-  // A freeze that was created through the API can have a policy's criteria.
+  // A freeze that was created through the API can have `environments` or
+  // `entities`, which the form otherwise offers only for policies. Show those
+  // inputs if the rule had them initially.
   const [initial] = useState(field.value);
   const offersEnvironments =
     !initial.environments && environments?.length !== 0;

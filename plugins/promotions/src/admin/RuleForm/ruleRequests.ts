@@ -56,7 +56,10 @@ export function lastChange(rule: Rule): string | undefined {
   return rule.updatedAt ?? rule.createdAt;
 }
 
-/** Omits read-only fields, so that fields of later versions are retained. */
+/**
+ * Removes the read-only fields instead of picking the editable ones, so that
+ * fields which this frontend does not know are retained.
+ */
 function editable<T extends Rule>(rule: T) {
   const {
     id: _id,

@@ -37,7 +37,11 @@ type State = keyof typeof TONES;
 
 const STATES = Object.keys(TONES) as State[];
 
-/** A promotion has the state of its release. Other actions end with their request. */
+/**
+ * Returns the state of a row's result. A promotion follows its release,
+ * including deployment and tests. Other actions are finished when their API
+ * request returns.
+ */
 function stateOf(result: BulkResult | undefined): State | undefined {
   const { promotion } = result ?? {};
   if (!promotion) {
@@ -140,7 +144,9 @@ function Line(props: {
   const { row, result, state } = props;
   const { pipeline, stage, freight, gates } = row;
   const replaced = row.actual ?? row.replaces?.version;
-  // After a promotion that failed partway, a rollback restores the version that is still current.
+  // Omit the replaced version if it equals the new one. That happens when a
+  // rollback follows a promotion that failed partway, because the earlier
+  // version is still current.
   const running = replaced === freight?.version ? undefined : replaced;
   const t = useTexts();
   const hrefOf = usePipelineHref();

@@ -8,7 +8,11 @@ import { useTexts } from '../../texts/useTexts';
 import { Hint, Notice, Sentence } from '../../ui';
 import { BulkResult } from './useBulkRun';
 
-/** The messages of these requirements come from a service or from the document. */
+/**
+ * Kinds whose message is prefixed with the requirement's name. The message
+ * comes from an external service or from the document, so it may not identify
+ * the requirement.
+ */
 const NEEDS_TITLE: Array<Requirement['kind']> = ['check', 'expression'];
 
 /** Explains the status of a row, with one line per open requirement. */

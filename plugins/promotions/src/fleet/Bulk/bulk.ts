@@ -51,7 +51,11 @@ export async function* planOf(fleet: FleetApi, task: BulkTask) {
   }
 }
 
-/** A version that has failed never became current. If the stage has moved on from one that did, it is left alone. */
+/**
+ * Whether the row's rollback would undo the promotion. A successful promotion
+ * counts only while its versions are still current in the stage. Any other
+ * promotion always counts, because its versions never became current.
+ */
 function isUndoneBy(
   { pipeline, stage, seen }: BulkRow,
   promotion: Promotion,

@@ -11,7 +11,7 @@ import { BulkResult } from './useBulkRun';
 
 const POLL_INTERVAL_MS = 3_000;
 
-/** Keeps a poll of a hundred rows short. The others follow in the next polls. */
+/** Maximum number of promotions to fetch per poll. Later polls fetch the others. */
 const MAX_PER_POLL = 20;
 
 export function isInProgress({ outcome }: Promotion): boolean {

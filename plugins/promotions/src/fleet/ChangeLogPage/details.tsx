@@ -23,7 +23,8 @@ export function detailsOf(t: Texts, entry: ChangeLogEntry) {
     entry.train && `${t('train.train')}: ${entry.train.title}`,
     reason && t('changeLog.reason', { reason }),
     message && <Sentence text={message} />,
-    // The entry's own message names them too, but that of the outcome replaces it.
+    // `entry.message` names the unmet requirements. List them separately if the
+    // release's message is shown instead.
     ...(entry.release?.message ? (entry.unmet ?? []) : []).map(
       it => it.message,
     ),

@@ -13,7 +13,10 @@ import { DAY } from '../../model/time';
 import { isRollback } from '../../promotion/ApprovalsPage/inbox';
 import { StagesInState } from './useStagesInState';
 
-/** After this time, only the pause that a rollback has left is listed. */
+/**
+ * An older rollback is no longer listed, but the pause of automation that it
+ * caused still is.
+ */
 const MAX_ROLLBACK_AGE_MS = DAY;
 
 /** A line of the list: an approval, a stage's finding, or an invalid document. */
@@ -55,7 +58,8 @@ export function entriesOf(
     }
     const { name, final, rolledBack } = stage;
     const { failure } = getTraits(finding);
-    // A promotion that has failed is about another version.
+    // A failed promotion concerns another version than the one that the
+    // rollback restored.
     const isAfterRollback = Boolean(
       rolledBack && failure && failure !== 'promotion',
     );
@@ -78,7 +82,8 @@ export function entriesOf(
   const all = [...distinct, ...ofApprovals].sort(byUrgency);
   const problems = all.filter(isProblem);
   return [
-    // An incident lasts until its rollback is approved.
+    // Approvals of rollbacks come first, because the incident continues until
+    // they are given.
     ...approvals.filter(isRollback).map(approval => ({ approval })),
     // A problem of a final stage affects customers, so it precedes a worse one elsewhere.
     ...problems.filter(it => it.final),

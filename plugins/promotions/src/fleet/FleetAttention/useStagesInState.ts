@@ -44,7 +44,9 @@ export function useStagesInState(query: StateQuery): Polled<StagesInState> {
     key: JSON.stringify(query),
     load: async () => {
       const page = await api.getMatrix({ ...query, limit: MAX_PIPELINES });
-      // Pages are in order of name, so paused pipelines could hide an outage.
+      // Only the first page is loaded, sorted by name. It could be full of
+      // paused pipelines and omit an outage, so request the urgent states
+      // separately if there are more pages.
       const urgent =
         page.nextCursor && matches(['needsAttention'])
           ? await api.getMatrix({

@@ -20,7 +20,8 @@ export function Overview() {
   const { hash, key, search } = useLocation();
   const query = matrixQueryIn(new URLSearchParams(search));
   const matrix = useMatrix(query);
-  // On a small screen, a filter that a link sets would otherwise go unnoticed.
+  // Scroll to the matrix when a link sets its filter. On a small screen, the
+  // matrix is out of view and the change would go unnoticed.
   useEffect(() => {
     if (hash === MATRIX_HASH) {
       section.current?.focus({ preventScroll: true });

@@ -30,7 +30,10 @@ export function MatrixPage({
 }: {
   query: MatrixQuery;
   matrix: ReturnType<typeof useMatrix>;
-  /** False if the page has chosen the rows. */
+  /**
+   * False if the embedding page sets the query, so that the user cannot filter
+   * the rows.
+   */
   hasFilters?: boolean;
 }) {
   const t = useTexts();

@@ -159,7 +159,8 @@ function StatusLine(props: {
   const label = useFindingLabel();
   const { stage, isFrozen, hasNote, hasScope } = props;
   const status = firstFinding(stage);
-  // A problem needs the whole line, and a note already names the next version.
+  // Omit the number of versions behind if a problem needs the whole line, or if
+  // the note already names the next version.
   const behind = hasProblem(stage) || hasNote ? 0 : behindOf(stage);
   const reason = isFrozen || hasScope ? undefined : explainBehind(t, stage);
   const frozen = t('matrix.states.frozen');
@@ -191,7 +192,8 @@ function StatusLine(props: {
 
 function explainBehind(t: Texts, stage: MatrixStage): string | undefined {
   const reason = stage.next ?? (stage.rolledBack && 'rolledBack');
-  // The arrow beside the tile already says that the version can follow.
+  // Omit the reason if the tile has a promote arrow, which already shows that
+  // the next version can be promoted or requested.
   return reason && !hasArrow(stage) ? t(`matrix.next.${reason}`) : undefined;
 }
 

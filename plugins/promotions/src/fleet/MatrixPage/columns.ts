@@ -71,9 +71,10 @@ export function foldColumns(
 }
 
 /**
- * A cell of a folded environment fills the gap in its row where other pipelines
- * have a stage of the same name, so that a `prod` stage in an environment of
- * its own is still under production.
+ * Returns a function that chooses the column of a cell. A cell of a folded
+ * environment moves to the column in which other pipelines have a stage of the
+ * same name, if its row has no cell there. For example, a `prod` stage in an
+ * environment of its own still appears under production.
  */
 function placement(rows: MatrixRow[], folded: string[]) {
   const findUsual = indexUsualEnvironments(rows, folded);

@@ -8,7 +8,10 @@ import { Line } from './rows';
 /** On phones, a row becomes a card with its environments in two columns. */
 export const PHONE = '(max-width: 600px)';
 
-/** With up to `MAX_DENSE_COLUMNS`, a tile is then wide enough for two lines instead of three. */
+/**
+ * On a screen this wide, with at most `MAX_DENSE_COLUMNS` columns, a tile's
+ * content fits on two lines instead of three.
+ */
 export const WIDE = '(min-width: 1280px)';
 export const MAX_DENSE_COLUMNS = 4;
 

@@ -123,7 +123,8 @@ const HEADINGS = [
   'incoming',
   'waiting',
   'freeze',
-  // The version that serves. Scripts may depend on the released heading.
+  // The serving version. Do not rename the heading, because scripts may depend
+  // on it.
   'actual',
 ];
 

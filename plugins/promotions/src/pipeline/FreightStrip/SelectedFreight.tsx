@@ -52,7 +52,8 @@ export function SelectedFreight(props: SelectedFreightProps) {
   const track = useActionAnalytics();
   const { board, freight } = props;
   const { rejections } = freight.status;
-  // The tile names only the furthest stage.
+  // List all stages here, because the version's tile names only the furthest
+  // one.
   const { progress } = useMarkTexts(freightMarks(freight, board.stages));
   const rejected = rejections.some(({ stage }) => !stage);
   return (

@@ -16,7 +16,8 @@ export function PromotionOutputLinks({ promotion }: { promotion: Promotion }) {
   const t = useTexts();
   const runHref = useRunHref();
   const { changeRequests = [], commits: all = [] } = promotion.made ?? {};
-  // A pull request leads to its commit and to its merge.
+  // Omit the commits if there is a pull request, whose page already links to
+  // them.
   const commits = changeRequests.length > 0 ? [] : all;
   return (
     <>

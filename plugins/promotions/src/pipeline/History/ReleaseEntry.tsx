@@ -47,7 +47,8 @@ export function ReleaseEntry(props: {
   const { id, stage, startedAt, reason, trigger } = promotion;
   const at = releaseTime(release);
   const overrides = releaseOverrides(promotion.decision);
-  // Overriding while promoting stores the reason with both.
+  // A request that overrides and promotes stores the same reason on the
+  // override and on the promotion. Show it only once.
   const hasOwnReason = reason && !overrides.some(it => it.reason === reason);
   const isManual = trigger !== 'policy';
   const withNames = useWithUserNames();

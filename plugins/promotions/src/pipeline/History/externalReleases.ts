@@ -26,7 +26,8 @@ export function listExternalReleases(
     if (run.promotionId) {
       return [];
     }
-    // Unlike the timeline, the board has a commit that was read after the release.
+    // Prefer the board's record of the release: it includes a commit that was
+    // identified only after the timeline entry was written.
     const stay = current.find(
       it =>
         it.stage === run.stage &&

@@ -27,7 +27,9 @@ export function ListedFields({
     // A version is named after its first artifact, so source commits come last.
     onChange([...sets.map(([it]) => it), ...sets.flatMap(it => it.slice(1))]);
   }, [lists, selected, onChange]);
-  // With one list, each choice is a version. With several, a new combination is.
+  // With one list, a choice is taken if an existing version has that artifact.
+  // With several lists, no choice is taken, because it can still be part of a
+  // new combination.
   const isTaken = ([choice]: Artifact[]) =>
     lists.length === 1 &&
     existing.some(({ artifacts }) =>

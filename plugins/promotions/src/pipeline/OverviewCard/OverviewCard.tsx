@@ -40,7 +40,9 @@ const MAX_PIPELINES = 3;
 export function OverviewCard() {
   const { entity } = useEntity();
   const pipelines = usePipelines(stringifyEntityRef(entity));
-  // The annotations of other plugins promise no pipeline, so the card waits until there is one.
+  // Argo CD or Kubernetes annotations do not guarantee that a pipeline is
+  // generated, so an entity that has only those shows no card until a pipeline
+  // exists.
   const isOptional = mayHavePipeline(entity) && !isPromotionsAvailable(entity);
   return isOptional && !pipelines.data?.length ? null : (
     <PipelinesCard pipelines={pipelines} />

@@ -7,7 +7,10 @@ import { useTexts } from '../../texts/useTexts';
 import { ProblemList } from './DocumentErrors';
 import styles from './PromotionsTab.module.css';
 
-/** A new document reloads the warnings at once; polling only updates lines. */
+/**
+ * A new document reloads the warnings at once, so polling only has to update
+ * line numbers.
+ */
 const POLL_INTERVAL_MS = 5 * 60_000;
 
 /** Lists the likely mistakes in the active document, unless it has errors. */

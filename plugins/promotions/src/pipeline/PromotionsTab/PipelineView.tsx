@@ -70,8 +70,9 @@ export function PipelineView(props: PipelineViewProps) {
     pipeline,
     live,
     onSubmitted() {
-      // Close the panel, which would cover the confirmation. With another
-      // key, this replaces the dialog's history entry instead of going back.
+      // Close the panel, which would cover the confirmation. Passing `freight`
+      // as well makes `change` replace the dialog's history entry instead of
+      // going back.
       change({ ...CLOSED_PANEL, freight: state.freight });
       onChanged();
     },

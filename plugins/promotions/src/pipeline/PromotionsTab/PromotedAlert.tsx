@@ -92,7 +92,8 @@ export function isOutdated(
   ) {
     return response.decision.verdict !== 'Eligible';
   }
-  // A board that was loaded before the request does not list it either.
+  // The board does not list the promotion as open. That means it has ended only
+  // if the board is newer than the response, or shows it as the last promotion.
   return board.pipeline.revision > revision || lastPromotion?.id === own.id;
 }
 

@@ -20,7 +20,8 @@ export function PromotionsTab() {
     pipelines.data?.find(({ id }) => id === state.pipeline) ??
     pipelines.data?.[0];
   const live = useBoard(pipeline?.id, state.freight);
-  // Not `lazy`: React delays a nested fallback, and with it the requests.
+  // Loads the content without `React.lazy`. React delays showing a nested
+  // Suspense fallback, which would also delay the requests above.
   const { data: content, error } = usePolling({
     key: '',
     load: () => contentModule,

@@ -24,7 +24,11 @@ function labelOf({ kind, finding }: RootCause) {
   return finding.kind === 'versionPassedOver' ? 'passedOver' : kind;
 }
 
-/** The link has the status, but _In progress_ does not say what is going on. */
+/**
+ * Returns the text beside a stage's link, which already shows the status. _In
+ * progress_ alone does not say what is happening, so that status falls back to
+ * the finding's title.
+ */
 function messageOf({ kind, finding }: RootCause): string {
   return finding.cause.message ?? (kind === 'inProgress' ? finding.title : '');
 }

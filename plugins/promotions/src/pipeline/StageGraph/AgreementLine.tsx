@@ -18,7 +18,9 @@ export function AgreementLine(props: CardPartProps) {
   if (incoming) {
     return <IncomingLine {...props} incoming={incoming} />;
   }
-  // Drift, outside changes and a bad version in git have findings that say more.
+  // Show this line only for a `notSynced` finding. Drift, outside changes and a
+  // bad version in git also differ from what runs, but their own findings
+  // explain that in more detail.
   if (!findingsOf(stage).some(({ kind }) => kind === 'notSynced')) {
     return null;
   }

@@ -48,7 +48,9 @@ export function CardActions(
   const obstacle =
     deadEnd ?? (actions.some(({ kind }) => kind === 'rollBack') && rollback);
   const blocked = !(isRequestListed && obstacle === rollback) && obstacle;
-  // A pause says itself who can resume it.
+  // Decides whether to list who can promote instead of the user. `resume` and
+  // `allowMerge` do not count, because the finding of a pause already names who
+  // can end it.
   const isPromotion = ({ button }: ButtonAction) =>
     button !== 'resume' && button !== 'allowMerge';
   const isForbidden =

@@ -54,7 +54,8 @@ function ConditionBadge(props: Props & { check: StageCheck }) {
   const { check } = props;
   const { tone, share, message, finding, otherFreight } = check;
   const labelOf = () => {
-    // The label of a finding would not tell custom health checks apart.
+    // A custom health check is labeled with its own name, because the finding's
+    // label would be the same for all of them.
     if (finding && (check.kind !== 'condition' || check.name === 'Healthy')) {
       return findingLabel(finding);
     }
@@ -108,7 +109,10 @@ function ConditionBadge(props: Props & { check: StageCheck }) {
   );
 }
 
-/** How long a problem has lasted, or when it happened. A stall's cause has its duration. */
+/**
+ * Shows how long a problem has lasted, or when it happened. Renders nothing for
+ * a stall, whose message already states the duration.
+ */
 export function Age({ finding }: { finding: Finding }) {
   const { since, cause, detailOf } = finding;
   if (

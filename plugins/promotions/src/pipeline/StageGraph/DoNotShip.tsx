@@ -21,7 +21,10 @@ import { Message } from './Message';
 import { CardPartProps } from './props';
 import styles from './StageCard.module.css';
 
-/** Says why a version should not ship, and what that prevents, if it is so. */
+/**
+ * Shows why a version should not ship, and what that prevents. Renders nothing
+ * without a reason.
+ */
 export function DoNotShip(props: {
   stage: BoardStage;
   freight: FreightWithStatus | undefined;

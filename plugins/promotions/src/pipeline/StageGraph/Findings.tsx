@@ -43,7 +43,8 @@ export function useLabelWithVersion(props: Omit<Props, 'isCompact'>) {
   const label = useCardLabel(props);
   return (finding: Finding): string => {
     const { kind, freight, promotionId, runId, cause } = finding;
-    // The failed version explains the bad health, while another one serves.
+    // If a failed version makes the stage unhealthy while another one serves,
+    // name the failed version in the label.
     const isCausedByFailure =
       kind === 'unhealthy' &&
       stage.serving?.agreement === 'failed' &&
@@ -80,7 +81,8 @@ export function FindingMessage(
   const sentenceOf = useFindingSentence(stage, props.nameOf);
   const { text = findRemainingCause(stage, finding) ?? sentenceOf(finding) } =
     props;
-  // The card shows the request that will end the problem, with what it waits for.
+  // Omit the advice if it refers to a queued request, because the card already
+  // shows that request and what it waits for.
   const isRequested = stage.queue.some(
     ({ id }) =>
       id !== finding.promotionId && id === finding.actions.at(0)?.promotionId,
@@ -110,7 +112,8 @@ export function FindingLines(
   const labelOf = useCardLabel(props);
   const sentenceOf = useFindingSentence(stage, props.nameOf);
   const checks = isCompact ? [] : stageChecks(stage);
-  // The label of these would repeat their badge among the conditions.
+  // A finding that already has a badge among the conditions is listed only if
+  // it adds text.
   const hasBadge = (finding: Finding) =>
     checks.some(it => it.finding === finding);
   const causeOf = useFindingCause();

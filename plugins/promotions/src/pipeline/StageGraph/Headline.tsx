@@ -66,7 +66,10 @@ function VersionLine(props: CardPartProps & { serving: Serving; id?: string }) {
   );
 }
 
-/** Names the fact that a version rests on. A settled stage needs that only if no target reports it. */
+/**
+ * Describes how a version is known, for example from serving pods or from git.
+ * A settled stage omits this, unless no target reports the version.
+ */
 function describeSource(t: Texts, serving: Serving, id?: string) {
   const source = findSource(serving, id);
   if (source === 'git') {

@@ -64,7 +64,7 @@ export function Incident(props: CardPartProps & { offer: CardOffer }) {
           ))}
         </ul>
       )}
-      {/* Only Argo CD shows the failure's message, or the whole Rollout. */}
+      {/* Link to Argo CD if only it can show the failure's message or the whole Rollout. */}
       {(isGenerated(props.board.pipeline) ||
         (stage.canaries && listShownCanaries(stage).length === 0)) && (
         <StageLinks stage={stage} />

@@ -72,11 +72,13 @@ export function IncidentButton(props: CardPartProps & { next?: NextOffer }) {
           }
         />
       ));
-  // The button of a Rollout is beside its traffic.
+  // A Rollout's button is rendered elsewhere, beside its traffic, but still
+  // replaces Investigate.
   const hasButton =
     button ||
     (isCanaryAdvised(stage) && stage.permissions.promote && !props.isCompact);
-  // Keeping the version that serves is never the first advice, but it ends the incident.
+  // Also offer to promote the version that already serves. It is never the
+  // first advice, but it ends the incident.
   const promoteServing = permitted.find(
     it => it.kind === 'promoteServing' && it !== primary,
   );

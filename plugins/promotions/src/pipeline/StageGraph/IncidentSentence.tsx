@@ -68,7 +68,8 @@ export function IncidentSentence(
 
 function summarizeCause(finding: Finding, targets: string[]) {
   const { brief, target, message = '' } = finding.cause;
-  // Its later sentences say why that version is bad, and what deploys it.
+  // Keep the whole message, because its later sentences say why the version in
+  // git is bad and what deploys it.
   if (hasKind(finding, 'badVersionInGit')) {
     return message;
   }

@@ -46,7 +46,9 @@ export function QueuedPromotion(
   const message = useRequestMessage()(promotion, decision);
   const needsOverride = promotion.request?.state === 'needsOverride';
   const awaitsUser = awaitsDecision(stage, promotion);
-  // Otherwise it waits for its turn, or approvals can no longer start it.
+  // List the requirements only if they are what delays the request. An eligible
+  // request only waits in the queue, and approvals can no longer start one that
+  // is not live.
   const blocking =
     isLive &&
     decision?.verdict !== 'Eligible' &&
@@ -69,7 +71,7 @@ export function QueuedPromotion(
         <RequirementChecklist
           {...props}
           decision={blocking}
-          // One Review button is enough.
+          // Omit the checklist's Review button if the request has its own.
           me={awaitsUser ? undefined : props.me}
           isBrief={isRollback}
         />

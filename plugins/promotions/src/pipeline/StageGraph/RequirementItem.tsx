@@ -116,7 +116,8 @@ function Reason(props: RequirementItemProps) {
   if (status === 'Waiting' && TIMED.includes(kind)) {
     return null;
   }
-  // The message explains ignored approvals and missing approvers.
+  // Show only the approvers, unless some approvals are ignored or some
+  // approvers are unknown. Only the full message explains those cases.
   const isPlain =
     approval?.ignored.length === 0 && approval.unknown.length === 0;
   return status === 'Waiting' && isPlain && who.length > 0 ? (

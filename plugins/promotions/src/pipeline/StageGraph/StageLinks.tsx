@@ -17,7 +17,8 @@ export function StageLinks(props: {
   const t = useTexts();
   const [isExpanded, setExpanded] = useState(false);
   const { stage, links = stage.links ?? [] } = props;
-  // The button would take as much room as a single link.
+  // Never collapse a single link, because the button that reveals it would take
+  // as much room.
   const more =
     links.length > COLLAPSED_COUNT + 1 ? links.length - COLLAPSED_COUNT : 0;
   if (links.length === 0) {

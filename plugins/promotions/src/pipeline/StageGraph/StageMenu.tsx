@@ -37,7 +37,8 @@ export function StageMenu(props: CardPartProps & { action: Action }) {
     hasIncident(stage) && !props.selected
       ? nextOffer({ stage, freightById: props.live.freightById })
       : {};
-  // The card of an incident has only the first of these.
+  // During an incident, the card shows only the first action, so the menu
+  // offers these others.
   const further = buttonActions(stage).flatMap(it =>
     hasIncident(stage) &&
     stage.permissions.promote &&
@@ -46,9 +47,12 @@ export function StageMenu(props: CardPartProps & { action: Action }) {
       ? { ...it, button: it.button }
       : [],
   );
-  // Without a policy, resuming only ends the finding of an automatic rollback.
+  // If no policy promotes automatically, lifting the hold only clears the
+  // finding of an automatic rollback, so the item is labeled Dismiss instead of
+  // Resume.
   const isPaused = findingsOf(stage).some(it => it.kind === 'paused');
-  // The stage's name also opens its details.
+  // Omit the menu if it could only open the details, which the stage's name
+  // does too.
   if (
     !rollback &&
     !next &&

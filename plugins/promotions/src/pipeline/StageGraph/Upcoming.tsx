@@ -40,12 +40,14 @@ export function Upcoming(props: CardPartProps & { offer: CardOffer }) {
   const [queued] = requests;
   const queuedDecision = useQueuedDecision(props, queued);
   const skipped = selected ? undefined : skippedVersion(stage, freightById);
-  // The menu can resume automation, and the panel has every action.
+  // Omit Resume if the card has a next version's button or a request. It
+  // remains available in the menu and in the panel.
   const actions = buttonActions(stage).filter(
     it => it.button !== 'resume' || !(next?.action ?? queued),
   );
   const { lower } = cardFindings(stage);
-  // A selected version would compete with the actions for another one.
+  // While the card shows a selected version, omit the findings' actions, which
+  // concern another one.
   const isAboutSelection = selected !== undefined && next !== undefined;
   const isRollbackListed =
     !isAboutSelection && actions.some(({ kind }) => kind === 'rollBack');
@@ -56,13 +58,16 @@ export function Upcoming(props: CardPartProps & { offer: CardOffer }) {
     isRollbackListed && stage.rollback,
   ];
   const checklists = [...(stage.asks ?? []), isNextListed && next.decision];
-  // A checklist shows the missing approval.
+  // Omit a `needsApproval` finding if a checklist on the card already shows
+  // that approval.
   const lines = lower.filter(
     ({ kind, freight }) =>
       kind !== 'needsApproval' ||
       !checklists.some(it => it && memberIds(it).includes(freight[0])),
   );
-  // Waiting does not help in these cases, so their action is shown from the start.
+  // Ordinary waiting shows no advice. In two cases waiting does not help, so
+  // show it at once: a rollback that is queued behind a promotion, and an
+  // `unproven` version.
   const { text: advice } =
     findAbortForRollback(stage) ??
     lines.find(it => hasKind(it, 'unproven'))?.actions.at(0) ??

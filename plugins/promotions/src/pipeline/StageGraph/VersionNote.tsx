@@ -31,18 +31,22 @@ export function VersionNote({ stage, live, nameOf }: CardPartProps) {
     .filter(id => !named.includes(id) && !overwritten.includes(id))
     .map(nameOf)
     .join(', ');
-  // A target can report a version before its promotion has ended.
+  // Name the promoted version if the stage runs another. Skip that during a
+  // promotion without an outside change, because a target can report the new
+  // version before the promotion ends.
   const isMissing = freight && (outside || !promotion);
   const isExpected =
     outside ||
     stage.external ||
     findingsOf(stage).some(it => it.kind === 'drifted');
-  // Only such a finding says why an external stage has none of the pipeline's versions.
+  // If an external stage runs none of the pipeline's versions, only these
+  // findings explain why.
   const unmatched = findingsOf(stage).find(
     ({ kind, cause }) =>
       (kind === 'unknownVersion' || kind === 'notReported') && cause.message,
   );
-  // The headline already lists the images that the summary would repeat.
+  // Prefer the target's advice to the finding's summary, which repeats the
+  // images in the headline.
   const [advice] = stage.targets.flatMap(
     ({ state }) => state?.diagnosis?.noVersion ?? [],
   );

@@ -70,7 +70,8 @@ export function approvableMembers(options: {
       approvalActions({
         gateApproval,
         me,
-        // An evaluated requirement lists the owners by name.
+        // No need to load the owners: an evaluated requirement already lists
+        // them in `who`.
         owners: [],
         permissions: stage.permissions,
         requestedBy: requesterOf(stage, member.freight, id),

@@ -33,7 +33,10 @@ export function causesOf(
     : [];
 }
 
-/** Returns the stages that the version has yet to pass, if that is all. */
+/**
+ * Returns the upstream stages that the version has yet to pass, if nothing else
+ * blocks it.
+ */
 export function awaitedBy(
   stages: BoardStage[],
   freightById: ReadonlyMap<string, FreightWithStatus>,

@@ -25,7 +25,8 @@ export function FindingList(
   const { promotion } = cardFindings(stage);
   const rows = omitRepeats(all).map((finding, index) => {
     const advice = !finding.detailOf && adviceBesideButtons(finding);
-    // The section of the requests has these.
+    // The panel lists requests in their own section, so a request's finding is
+    // omitted here unless it is a problem or the first finding.
     const isRequest = stage.queue.some(it => it.id === finding.promotionId);
     const isImplied = isRequest
       ? !isProblem(finding)

@@ -43,7 +43,9 @@ export function TargetList(props: {
             mergeHeld(
               facts.flatMap(it => (it.target === name && it.given) || []),
             );
-          // A deployment also needs the target to be healthy.
+          // The target has the version, but the deployment has not passed,
+          // because it also needs the target to be healthy. Show that as
+          // `updated` instead of `Succeeded`.
           const isUpdated =
             state?.phase === 'Succeeded' &&
             !state.drift &&

@@ -150,7 +150,10 @@ function Fact(props: {
   );
 }
 
-/** Returns the fact that the headline rests on, if a version in it has no ready pods that are known. */
+/**
+ * If a version in the headline has no known ready pods, returns the less
+ * certain source from which it is known, such as git.
+ */
 function findFallback(serving: Serving) {
   const ids = [...serving.freight, ...(serving.value ? [undefined] : [])];
   return ids.map(id => findSource(serving, id)).find(it => it !== 'serving');

@@ -1,4 +1,7 @@
-/** The tab of each value of `view`. Shared links contain all of them. */
+/**
+ * Maps each value of the URL's `view` parameter to a tab. Shared links can
+ * contain any of them.
+ */
 export const TAB_BY_VIEW = {
   now: 'now',
   conditions: 'now',

@@ -14,14 +14,16 @@ export type Incoming = NonNullable<TargetVersions['incoming']> &
   Pick<TargetVersions, 'target'>;
 
 /**
- * Returns the version that is arriving or has failed, if the card describes it
- * below the headline. That line adds the pods. Without them, it appears only for
- * a failure that no finding reports.
+ * Returns the version that is arriving or has failed, if the card should
+ * describe it in the line below the headline. That line reports the version's
+ * pods, so without a known workload it appears only for a failure that no
+ * finding reports.
  */
 export function findShownIncoming(stage: BoardStage): Incoming | undefined {
   const { serving } = stage;
   const { incoming, target } = (serving && findDecidingTarget(serving)) ?? {};
-  // A Rollout has its own part of the card, which lacks only a reason.
+  // The card shows a Rollout in its own section, so this line is needed only to
+  // add a reason.
   if (!incoming || (!incoming.reason && listShownCanaries(stage).length > 0)) {
     return undefined;
   }
@@ -45,7 +47,8 @@ export function findRemainingCause(
   if (kind === 'notSynced') {
     return '';
   }
-  // A cause with a workload begins with a sentence about its pods.
+  // The first sentence of such a cause describes the workload's pods. Drop it
+  // if the line below the headline already describes the same workload.
   return workload !== undefined &&
     workload === findShownIncoming(stage)?.workload
     ? message.slice(firstSentence(message).length).trim()

@@ -29,7 +29,8 @@ export function cardFindings(stage: BoardStage) {
   const lower: KnownFinding[] = [];
   let lines = lead ? upper : lower;
   for (const finding of all.slice(1)) {
-    // A detail stays with its explanation.
+    // A finding with `detailOf` goes to the same half as the earlier finding
+    // that explains it.
     if (!finding.detailOf) {
       const isUpcoming =
         finding === promotion ||

@@ -22,7 +22,9 @@ export function hasIncident(stage: BoardStage): boolean {
 
 /** Returns the findings that the card of an incident names after the first. */
 export function furtherFindings(stage: BoardStage): KnownFinding[] {
-  // A detail adds nothing to its explanation, unless it is the remedy or outlasts it.
+  // Omit a finding that an earlier one explains (`detailOf`), except for a
+  // rollback in progress, which is the remedy, and paused automation, which
+  // outlasts the problem.
   const isNews = ({ kind, detailOf }: KnownFinding) =>
     !detailOf ||
     kind === 'paused' ||

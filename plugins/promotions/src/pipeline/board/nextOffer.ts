@@ -66,7 +66,8 @@ export function nextOffer(options: {
     isIncident || Boolean(actions[0] ?? stage.promotion ?? stage.queue[0]);
   if (kind === 'checking' || kind === 'current' || kind === 'nothing') {
     const atRest = kind === 'current' ? 'upToDate' : kind;
-    // Newer builds may exist that did not become versions.
+    // Do not claim that the stage is up to date if tags were excluded, because
+    // newer builds may exist that did not become versions.
     const mayBeBehind = findingsOf(stage).some(it =>
       hasKind(it, 'tagsExcluded'),
     );
@@ -89,7 +90,9 @@ export function nextOffer(options: {
       ? {}
       : { next: { decision, action, isSecondary: false } };
   }
-  // Next to a problem or a promotion, only a way forward is of interest.
+  // While the stage has a problem or a promotion, offer a version only if it
+  // has a button, the stage does not have it yet, and no finding's action
+  // already offers it.
   const isWayForward =
     action !== undefined &&
     !stage.serving?.given.freight.includes(decision.freight) &&

@@ -35,7 +35,10 @@ export type StageCheck = {
   message?: string;
   /** The finding that gives it its label and tone. */
   finding?: KnownFinding;
-  /** Also set if it is not green, because the stage is not settled and healthy. */
+  /**
+   * Whether the check has passed, even if its badge is not green because the
+   * stage is not settled and healthy.
+   */
   hasPassed?: boolean;
   /** The freight that it describes, if that is not in the headline. */
   otherFreight?: string;
@@ -178,7 +181,8 @@ function runChecks(stage: BoardStage, run: StageRun): StageCheck[] {
     tasks
       .filter(task => task.phase === phase)
       .map(task => taskCheck(type, task))
-      // The phase has the one red badge, and the sentence names the task.
+      // Omit the failed tasks of a failed phase: the phase already has a red
+      // badge, and the finding's sentence names the task.
       .filter(({ tone }) => tone !== 'danger' || run[phase] !== 'Failed');
   // A phase that runs or has failed is shown as its finding.
   const phase = (type: string, ...kinds: FindingKind[]): StageCheck[] =>
@@ -202,7 +206,8 @@ function runChecks(stage: BoardStage, run: StageRun): StageCheck[] {
       ? [
           {
             ...passed('Deployed', 'running'),
-            // With too few targets, they have moved on to another version.
+            // Not green if too few targets still run this version, because the
+            // others have moved on to another one since the deployment passed.
             ...(share.done < stage.requiredTargets && { tone: 'neutral' }),
             share,
           },
@@ -211,7 +216,8 @@ function runChecks(stage: BoardStage, run: StageRun): StageCheck[] {
   return [
     ...phase('Deployed', 'deploying', 'rollingBack').map(it => ({
       ...it,
-      // Once every target has the version, it waits only for health.
+      // Omit the count once every target has the version: the deployment then
+      // waits only for health.
       share: share?.done === share?.total ? undefined : share,
     })),
     ...phase('Deployed', 'deployFailed'),

@@ -67,8 +67,9 @@ export function useBoard(
   const [loadingOlder, setLoadingOlder] = useState(false);
   const cached = cache.pipelineId === pipelineId ? cache : EMPTY_CACHE;
 
-  // Keep freight that newer freight has pushed out of later responses. In an
-  // effect, this would render the whole tab twice for each board.
+  // Keep freight that newer freight has pushed out of later responses. The
+  // state is set during rendering, because an effect would render the whole tab
+  // twice for each board.
   if (data && data !== cached.board) {
     setCache({
       pipelineId,

@@ -25,7 +25,8 @@ export function CommitList(props: CommitListProps) {
   const { artifact, commits, more, compareUrl, message } = props.changes;
   const { otherCommits = 0 } = props.changes;
   const title = titleOf(t, props);
-  // The oldest commits are the ones that return, so they must not be folded away.
+  // Always show the commits that were rolled back and would now return. They
+  // are the oldest, so collapsing the list would otherwise hide them.
   const collapsed = commits.filter(
     (it, n) => n < COLLAPSED_COUNT || it.rolledBack,
   );

@@ -10,8 +10,9 @@ import { useTexts } from '../../texts/useTexts';
 import { ChangesTable } from './ChangesTable';
 
 /**
- * Compares a version with what a stage was given. If it already has it, as
- * after drift, compares it with what the promotion overwrites in git.
+ * Compares a version with the one that the stage's targets were given. If they
+ * already have this version, as after drift, compares it with the version that
+ * the promotion overwrites in git.
  */
 export function StageChangesTable(props: {
   stage: BoardStage;

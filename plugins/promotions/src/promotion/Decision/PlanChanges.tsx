@@ -42,7 +42,10 @@ export function PlanChanges(props: {
   );
 }
 
-/** Shows the approver of a step where the promotion differs from the document. */
+/**
+ * Shows a step's approver how the running promotion's plan differs from the
+ * current document.
+ */
 export function RunningPlan(props: { requirement: Requirement }) {
   const t = useTexts();
   return (

@@ -50,11 +50,13 @@ function RequirementRow(props: {
   const t = useTexts();
   const { requirement, historical } = props;
   const { status, url, policy, override, approval } = requirement;
-  // No other approver can outvote a rejection.
+  // After a rejection, list only the users who rejected, because no other
+  // approver can outvote them.
   const who = approval?.rejections.length
     ? approval.rejections.map(({ by }) => by)
     : requirement.who;
-  // A check lists only its type, such as "http", which its message names.
+  // Omit `who` for a check. It holds only the check's type, such as "http",
+  // which the message already names.
   const isResolvable = isOpen(requirement) && requirement.kind !== 'check';
   const title = requirementTitle(t, requirement);
   const instructions = approval && requirement.details?.message;

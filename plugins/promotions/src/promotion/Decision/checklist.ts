@@ -11,7 +11,7 @@ import { jointRequirements } from '../../model/freightSets';
 
 /** A longer checklist starts with the unmet requirements. */
 const MAX_UNSORTED = 4;
-/** Only unmet requirements can make a checklist longer. */
+/** Maximum number of rows, except that unmet requirements are always listed in full. */
 const MAX_ROWS = 6;
 
 /** Selects the requirements that a stage's card lists. */
@@ -57,7 +57,8 @@ function isTrivial(
   if (status === 'NotEvaluated') {
     return kind !== 'check' && kind !== 'lock';
   }
-  // A rejection is shown as a reason not to ship.
+  // A rejection is omitted because the card shows it separately, as a reason
+  // not to ship.
   return (
     kind === 'rejected' ||
     (status === 'Met' &&

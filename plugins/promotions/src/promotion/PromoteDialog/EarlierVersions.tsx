@@ -5,7 +5,10 @@ import { RelativeTime, useVersion } from '../../ui';
 import { DraftDialogProps } from './props';
 import styles from './PromoteDialog.module.css';
 
-/** Offers the versions that a stage can return to, with how each one left it. */
+/**
+ * Offers the versions that a stage can return to, and says how each version
+ * left the stage.
+ */
 export function EarlierVersions(
   props: Pick<DraftDialogProps, 'stage' | 'freight' | 'freightById'> & {
     busy: boolean;

@@ -45,7 +45,8 @@ export function FreightChanges(props: FreightChangesProps) {
       <Commits changes={changes} />
       <Fold
         title={t('ships.exact')}
-        // The summary above covers only one artifact.
+        // Start expanded if there are several artifacts and no commits, because
+        // the summary above covers only one artifact.
         open={
           !changes.loading &&
           !hasCommits &&
@@ -71,7 +72,8 @@ function VersionExchange(props: FreightChangesProps & { replaced?: Freight }) {
   const leaving = othersIn(given?.freight);
   const value = !replaced || targets ? given?.value : undefined;
   const isThere = replaced?.id === freight.id && !value;
-  // It may include a version that never reached the targets.
+  // The versions to be marked as rolled back may include one that never reached
+  // the targets.
   const marked = othersIn(props.marked);
   const takenOut = marked.at(0);
   const nameOf = (item: Freight) =>

@@ -75,7 +75,8 @@ export function PromoteDialog(props: PromoteDialogProps) {
   const { state, busy } = promote;
   const title = useTitle(props, state, move);
   const hasForm = !hasNothingToSubmit(state);
-  // The dialog for overrides promotes the tested commit.
+  // The break-glass dialog always promotes the tested commit, so do not offer
+  // it if the user has chosen the head of the source branch.
   const mayOverride = !sourceHead && offersBreakGlass(props, state, move);
   const switchesToOverride =
     props.overridesIfNeeded &&

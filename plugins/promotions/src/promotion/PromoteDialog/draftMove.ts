@@ -34,9 +34,10 @@ export interface DraftMove {
 export type MoveChoice = 'chosenRollback' | 'onlyDeploy';
 
 /**
- * The `rollback` field for each class. It holds the backend to what the dialog
- * shows: `false` fails if a newer version has arrived in the meantime. Where
- * neither value is right for every member, the backend decides for each.
+ * The request's `rollback` field for each kind of promotion. It makes the
+ * backend do what the dialog shows: with `false`, the request fails if a newer
+ * version has arrived in the meantime. It is undefined if neither value fits
+ * every member, so that the backend decides for each.
  */
 const ROLLBACK_FIELD: Record<PromotionClass['kind'], boolean | undefined> = {
   forward: false,

@@ -63,7 +63,7 @@ export function usePromote(options: {
   /** The dry run is repeated when this changes. */
   revision?: string;
   rollback?: boolean;
-  /** False only deploys an older version. */
+  /** If false, deploys an older version without marking any version as rolled back. */
   mark?: false;
   sourceHead?: true;
   outsideTrain?: true;

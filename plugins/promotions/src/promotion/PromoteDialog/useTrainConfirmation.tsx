@@ -19,7 +19,11 @@ export function useTrainConfirmation(
   const isOutside =
     train && !isExempt && !isSameFreight(train.freight, draftFreightIds(props));
   return {
-    /** The field of the request. The preview shows what the promotion would do once it is confirmed. */
+    /**
+     * The request's `outsideTrain` field. It is set even before the user
+     * confirms, so that the preview shows what the confirmed promotion would
+     * do.
+     */
     outsideTrain: isOutside ? (true as const) : undefined,
     isUnconfirmed: Boolean(isOutside) && !isConfirmed,
     checkbox: isOutside && (

@@ -56,7 +56,8 @@ function Release(props: { promotion: PromotionDetails; refresh(): void }) {
     { pipelineId: data.pipeline.id, stage: data.stage, freight: data.freight },
     isUndecided,
   );
-  // It fails if the stage was removed. The page then shows what was recorded.
+  // Loading the request fails if the stage was removed. The page then shows the
+  // recorded decision.
   const hasView = isUndecided && !request.error;
   const isRequest = isPending && hasView;
   useRevealLog(activeAnchor(data));

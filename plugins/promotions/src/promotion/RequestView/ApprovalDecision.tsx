@@ -32,7 +32,8 @@ export function ApprovalDecision(
   const gateApproval = gateApprovalOf(stage, requirement, member.freight);
   const owners = useOwners(
     props.board.pipeline.entityRef,
-    // An evaluated requirement lists the owners by name.
+    // Load the owners only if needed: an evaluated requirement already lists
+    // them in `who`.
     !requirement.who && Boolean(gateApproval?.gate.from.includes('owner')),
   );
   // The backend refuses decisions on freight that the stage never takes.
@@ -53,7 +54,9 @@ export function ApprovalDecision(
     requestedBy: requesterOf(stage, freight, gate),
     now: new Date(),
   });
-  // The backend also resolves the groups that the user may not read.
+  // If the user's inbox lists this approval, allow it despite the check above.
+  // The backend also resolves memberships in groups that the user may not read
+  // in the catalog.
   const isAsked = props.inbox.some(
     it => it.freight.id === freight && it.gates.includes(gate),
   );

@@ -33,8 +33,9 @@ export function OverrideForm(
   const [typed, setTyped] = useState('');
   const reason =
     typed.trim() || promotion.reason || t('inbox.overrideReason', { stage });
-  // Polling must not accept a later edit for the user, so the first plan is
-  // sent. After a failure the user knows of the edit, and the latest one is.
+  // Send the plan that the user saw first, so that the request fails if polling
+  // has loaded an edited plan since. That error informs the user, so the next
+  // attempt sends the latest plan.
   const [firstPlan] = useState(jointPlan(decision));
   const open = jointRequirements(decision).filter(isOpen);
   const requirements = open.filter(({ id }) => gates.includes(id));

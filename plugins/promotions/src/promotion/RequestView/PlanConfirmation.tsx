@@ -20,8 +20,9 @@ export function PlanConfirmation(
   const api = useApi(promotionsApiRef);
   const { busy, error, run } = useAction();
   const { pipelineId, stage, freight } = props.promotion;
-  // Polling must not accept a later edit for the user, so the first plan is
-  // sent. After a failure the user knows of the edit, and the latest one is.
+  // Send the plan that the user saw first, so that the request fails if polling
+  // has loaded an edited plan since. That error informs the user, so the next
+  // attempt sends the latest plan.
   const [firstPlan] = useState(props.change.plan);
   const confirm = async () => {
     await run(() =>

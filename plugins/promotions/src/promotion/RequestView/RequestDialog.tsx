@@ -50,7 +50,7 @@ export function RequestDialog(props: {
       label: t('inbox.show'),
     },
     {
-      // The page of a pending promotion shows this view again.
+      // No link for a pending promotion, because its page shows this same view.
       href: promotion && promotion.phase !== 'Pending' && runHref(promotion.id),
       label: t(
         isRollbackPromotion(promotion)

@@ -16,7 +16,8 @@ export function RequestStatus(props: RequestPartProps) {
   const t = useTexts();
   const { promotion, isAutomatic, hasStarted, decision } = props;
   const isPending = promotion?.phase === 'Pending';
-  // The requirements name what it waits for, or who has rejected it.
+  // Omit the outcome if the list of requirements already says what the request
+  // waits for, or who has rejected it.
   const isExplained =
     isPending &&
     decision.verdict !== 'Eligible' &&

@@ -45,7 +45,7 @@ export function StageHealth(props: RequestPartProps) {
         )}
         {(main.length > 0 ? main : findings.slice(0, 1)).map((it, index) => (
           <StatusBadge key={index} tone={findBadgeTone(stage, it)} plain>
-            {/* The reason of a rollback is filled in with this sentence. */}
+            {/* A rollback's reason is prefilled with this sentence, so avoid repeating it. */}
             {promotion?.reason?.includes(withoutBackticks(sentenceOf(it))) ? (
               label(it)
             ) : (

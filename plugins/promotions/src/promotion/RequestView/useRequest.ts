@@ -122,7 +122,10 @@ async function loadRequest(
   };
 }
 
-/** Finds the promotion of the versions, unless it is only history. */
+/**
+ * Finds the open or latest promotion of the versions. Ignores a successful one
+ * if the stage has since moved on to other versions.
+ */
 async function progressOf(
   api: PromotionsApi,
   { pipelineId, freight: ids }: RequestSubject,
@@ -157,7 +160,11 @@ async function progressOf(
   };
 }
 
-/** Without a request, the backend would take the viewer for the requester. */
+/**
+ * Fetches the decision for the versions. Without a pending request, it passes
+ * `forApprovers`, because the backend would otherwise treat the viewer as the
+ * requester.
+ */
 function fetchDecision(
   api: PromotionsApi,
   subject: RequestSubject,

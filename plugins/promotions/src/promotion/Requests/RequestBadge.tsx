@@ -13,7 +13,7 @@ import { Verdict } from '../Decision/Verdict';
 /** The state of a request. */
 export function RequestBadge(props: {
   promotion: Promotion | undefined;
-  /** Shown if it needs nobody, or if the backend reports no state. */
+  /** Shown if the request's state is `waiting`, or if the backend reports no state. */
   verdict: Value;
 }) {
   const label = useFindingLabel();
