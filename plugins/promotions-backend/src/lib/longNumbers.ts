@@ -6,15 +6,15 @@ import {
 import { isPlainObject } from './plainJson';
 
 /*
- * Outputs and configurations have long numbers as text, which is what the API
- * and modules expect. Their positions travel beside them.
+ * Step outputs and configurations hold long numbers as strings, which is what the API and
+ * modules expect. Their positions are recorded separately, so that they can be restored.
  */
 
 type Members = Record<string, unknown>;
 
 /**
- * By member, which of its texts that spell a number are numbers. They are
- * counted, because a path would reveal the keys of a secret output.
+ * For each top-level key, which of the numeric strings below it were long numbers: `[1]` means
+ * the second one. Indexes are used because a path would reveal the keys of a secret output.
  */
 export type NumberPositions = Record<string, number[]>;
 

@@ -95,7 +95,8 @@ function githubAppRefusal({ message }: Error, url: string): Error | undefined {
     ? `is not installed on ${url}. Ask an administrator to add the repository to its installation. Backstage caches that list for up to an hour.`
     : /application for \S+ is suspended/.test(message) &&
       `is suspended for ${url}. Ask an administrator to unsuspend it.`;
-  // As denied access, it does not close a pull request that is in review.
+  // Status 403 makes steps treat this as denied access, which does not close a
+  // pull request that is in review.
   return problem
     ? withForgeStatus(new TerminalError(`The GitHub App ${problem}`), 403)
     : undefined;
@@ -144,7 +145,7 @@ function hasAzureCredentials({ azure }: ScmIntegrationRegistry, url: URL) {
     .flatMap(({ config }) => config.credentials ?? [])
     .some(
       ({ organizations }) =>
-        // The provider falls back only on this host.
+        // Backstage's provider falls back to the machine's identity only on dev.azure.com.
         url.host !== 'dev.azure.com' ||
         !organizations?.length ||
         organizations.includes(organization),

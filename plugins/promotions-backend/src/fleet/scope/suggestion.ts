@@ -26,7 +26,8 @@ const MAX_ALTERNATIVES = 20;
 
 /** Returns a function that projects the suggested freight of a stage. */
 export function createSuggestionProjector(source: PipelineSnapshot, now: Date) {
-  // The arrow does not justify reading more than the recent freight.
+  // The suggestion only feeds the arrow button of a fleet cell, which is not
+  // worth loading older freight for. Treat the recent freight as complete.
   const recent = source.gaps ? { ...source, gaps: undefined } : source;
   return (stage: Stage) => projectSuggestion(recent, stage, now);
 }
@@ -40,7 +41,8 @@ function projectSuggestion(
   stage: Stage,
   now: Date,
 ): ProjectedSuggestion {
-  // The arrow would lead to a version that is already requested, or refused.
+  // While the stage waits for an approval, suggest nothing: the cell's arrow
+  // button would offer a version that is already requested, or was refused.
   const hasApprovalWait = snapshot.waits.some(
     it => it.stage === stage.name && it.kind === 'approval',
   );
@@ -53,7 +55,8 @@ function projectSuggestion(
   }
   const { freight, decision } = suggestion;
   const next = classifyNext(decision);
-  // While 3.0 is unverified, 2.0 is suggested as soon as its soak time ends.
+  // Another version can become the suggestion through time alone, so its requirements count
+  // too. For example, while 3.0 is unverified, 2.0 is suggested once its soak time ends.
   const alternatives =
     next === 'available' ? [] : decideReached(snapshot, stage, now);
   const requirements = [decision, ...alternatives].flatMap(listRequirements);
@@ -99,7 +102,10 @@ function classifyNext(decision: Decision): FleetStage['next'] {
   return open.every(advancesByRequest) ? 'available' : 'blocked';
 }
 
-/** A request notifies the approvers, runs the checks and queues for the locks. */
+/**
+ * Whether requesting the promotion advances the requirement: a request notifies
+ * the approvers, runs the checks and queues for the locks.
+ */
 function advancesByRequest({ kind, status, approval }: Requirement): boolean {
   return (
     status === 'Waiting' &&

@@ -152,7 +152,8 @@ export class TrainCoordinator implements WorkHandler {
     isReleased: boolean,
   ) {
     const { closed, isRequested, undoOf } = train;
-    // Until the undo has taken the stage over, a policy must not put a newer version there.
+    // Pause automation in a stage that a started train leaves unreleased, or is rolled back
+    // in. Otherwise, a policy could promote a newer version there before the undo takes over.
     const pauses =
       Boolean(isRequested) &&
       !undoOf &&
@@ -236,7 +237,10 @@ export class TrainCoordinator implements WorkHandler {
   }
 }
 
-/** Records the results of the requests. A train that cannot make all of its first ones is withdrawn. */
+/**
+ * Records the results of the members' requests. Withdraws a new train if any of
+ * its initial requests is refused, unless it is an undo.
+ */
 function withRequests(
   train: StoredTrain,
   updates: Map<string, MemberUpdate>,

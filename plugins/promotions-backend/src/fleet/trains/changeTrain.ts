@@ -288,7 +288,8 @@ async function checkFix(
         index.freight(id)?.origin === fix.origin &&
         compareFreight(index.freight(id)!, fix) < 0,
     );
-  // That would leave the member out, which needs the permission to promote the others.
+  // Using the stage's current, older version as the fix amounts to leaving the member out.
+  // Refuse it, because leaving out needs the permission to promote the other members.
   if (fixes.some(keepsOldVersion)) {
     throw new MemberRefusedError(
       `${member.stage} has this version already. Leave the member out instead.`,

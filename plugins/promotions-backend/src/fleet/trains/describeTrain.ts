@@ -319,7 +319,8 @@ function describeState(
   const hasLaterWave = train.members.some(
     it => !it.leftOut && it.wave > train.openWave,
   );
-  // A rollback never waits for its turn, so an undo cannot request its later members in advance.
+  // An undo requests each wave only when it opens, because a rollback would not wait for
+  // its wave. The approvals of later waves therefore cannot be collected in advance.
   const later =
     undoOf && hasLaterWave ? ' Each later wave may need its own approval.' : '';
   const [first] = awaited;

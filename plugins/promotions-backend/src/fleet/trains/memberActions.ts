@@ -4,7 +4,7 @@ import { MemberRecord, TrainRecord } from './readTrain';
 
 export type MemberAction = Exclude<TrainMember['actions'][number], 'approve'>;
 
-/** Lists what the state of a member allows, whoever asks. */
+/** Lists the actions that a member's state allows, regardless of the caller's permissions. */
 export function listPossibleActions(
   { train, members, assessment }: TrainRecord,
   member: MemberRecord,
@@ -19,7 +19,8 @@ export function listPossibleActions(
   const hasLaterWave = members.some(
     it => it.wave > train.openWave && !it.leftOut,
   );
-  // Only its approver can take a rejection back, so repeating the request would not help.
+  // Retrying a pending request helps only if its plan is outdated. A rejected one
+  // would stay rejected, because only the approver can withdraw the rejection.
   const isRetryable =
     promotion?.phase !== 'Pending' || promotion.request?.outdatedBy === 'plan';
   const possible = {

@@ -110,7 +110,10 @@ export async function planNotices(
   };
 }
 
-/** A check that keeps failing and recovering is one stop. A rerun that fails again is another. */
+/**
+ * Identifies a stop of the train, so that it is notified once. A check that keeps
+ * failing and recovering has the same key. A rerun that fails again has a new one.
+ */
 function stopKey(member: MemberRecord): string {
   return [
     memberId(member),

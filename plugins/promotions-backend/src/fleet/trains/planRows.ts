@@ -133,7 +133,8 @@ function planStage(
     };
   }
   const all = chooseVersions(snapshot, stage, named, options);
-  // The others would only be written again.
+  // Omit the versions that the stage already runs and has verified. Promoting
+  // them would only write the same values again.
   const freight = all.flatMap(({ freight: it }) =>
     it &&
     findSettledVersion({ snapshot, stage, origin: it.origin })?.freight !== it

@@ -217,7 +217,8 @@ function toMembers(
     wave: renumber(waveOf(row)),
     freight: row.freight.map(it => it.id),
     versions: row.freight.flatMap(it => it.artifacts.map(artifactVersion)),
-    // A cycle shares a wave, so it cannot be required to go first.
+    // Keep only dependencies in earlier waves. The members of a dependency cycle
+    // share a wave, so none of them can be required to go first.
     requires: listRequired(row).filter(
       id => waves.get(id)! < waves.get(idOf(row))!,
     ),
@@ -380,7 +381,10 @@ function findSharedSystem(rows: Row[]): string | undefined {
   return others.every(it => it === first) ? first : undefined;
 }
 
-/** A job that runs again finds the train of its first run, in which some members may have arrived or failed since. */
+/**
+ * Returns the ID of the train that already covers all rows, as when a CI job runs
+ * again. Some of its members may have been released or have failed since the first run.
+ */
 function findExistingTrain(rows: Row[]): string | undefined {
   const membershipOf = ({ snapshot, stage }: Row) =>
     stage && findMembership(snapshot, stage.name);

@@ -41,7 +41,10 @@ export function isOfMember({ pipelineId, stage }: StoredMember) {
     it.pipelineId === pipelineId && it.stage === stage;
 }
 
-/** Reads the promotions of a train. Its members' health is read only once it decides about the next wave. */
+/**
+ * Reads the promotions of a train. The health of its members is read only between
+ * waves, when it determines whether the next wave may start.
+ */
 export async function readTrain(
   access: PipelineAccess,
   train: StoredTrain,
@@ -96,7 +99,10 @@ export async function readTrain(
     : assess(train, members);
 }
 
-/** Whether a member needs no further start, so that the health of earlier ones no longer matters to it. */
+/**
+ * Whether the member's release is running or has succeeded. The health of earlier
+ * members then no longer affects it.
+ */
 function isUnderWay({ promotion }: MemberRecord): boolean {
   const { state = 'Promoting' } = promotion?.outcome ?? {};
   return (

@@ -116,7 +116,8 @@ async function listSelected(
     const own = train.members.filter(it => it.pipelineId === pipelineId);
     const released = own.filter(it => !it.leftOut);
     if (released.length > 0 || own.length === 0) {
-      // The first version of each origin counts, and a member can have got a fix.
+      // The first version of each origin in this list is used. List the members'
+      // freight before the original selection, because a fix may have replaced it.
       versions.set(pipelineId, [
         ...released.flatMap(it => it.freight),
         ...freight,

@@ -23,10 +23,9 @@ interface Cause extends Writer {
 }
 
 /**
- * Traces revisions back to their causes: the promotion that wrote one, the
- * promotion that wrote the commit of its freight, and so on. A revision is
- * skipped if that chain leads to the polling origin, which ends every loop
- * and leaves chains without one alone.
+ * Traces revisions back to their causes: the promotion that wrote one, the promotion that
+ * wrote the commit of its freight, and so on. A revision is skipped if that chain leads back
+ * to the polling origin. This prevents promotion loops, and does not affect other chains.
  */
 export function createAttribution(
   { store, forges }: { store: Store; forges?: QueryContext },
@@ -91,7 +90,8 @@ export function createAttribution(
     const untraceable = unnamed.find(
       ({ tag, changeRequest }) => !tag && !changeRequest,
     );
-    // First, so that a merge that is recorded in the meantime is not missed.
+    // Query the open pull requests before the recorded writers. In the opposite order,
+    // a merge that is recorded between the two queries would be missed by both.
     const merges =
       forges &&
       untraceable &&
@@ -112,7 +112,7 @@ export function createAttribution(
       for (const writer of writers) {
         reasons.push(await whySkipped(writer, revisions[index]));
       }
-      // A merge of several promotions counts if any of them does.
+      // A merge can combine several promotions. Skip it only if all of them are skipped.
       const counted = writers.find((_, n) => reasons[n] === undefined);
       attributions.push(
         counted ? { writtenBy: counted } : { skip: reasons[0] },

@@ -51,8 +51,9 @@ export interface CanaryCall {
 }
 
 /**
- * Passes a user's decision on to an Argo Rollout. Argo CD checks no step, so the
- * row in the change log is also the claim that lets only one request through.
+ * Passes a user's decision on to an Argo Rollout. Argo CD does not check which step
+ * the Rollout is at, so a duplicate request could advance it twice. The row in the
+ * change log therefore also serves as a claim that lets only one request through.
  */
 export async function runCanaryAction(
   { access, outboundFor, probeStage }: CanaryServices,

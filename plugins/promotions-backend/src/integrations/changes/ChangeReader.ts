@@ -109,7 +109,8 @@ export class ChangeReader {
     for (const request of requests) {
       const { key } = request;
       try {
-        // After an error, each further request would wait for its own timeout.
+        // After an error, use only stored details: each further request would
+        // wait for its own timeout.
         if (known[key] || !error) {
           details[key] ??=
             known[key] ?? (await this.#readDetails(snapshot, stage, request));

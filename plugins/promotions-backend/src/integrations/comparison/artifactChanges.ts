@@ -116,7 +116,8 @@ export function withCommits(
   return {
     ...changes,
     ...(links && {
-      // Forges list the commits that only the second revision has.
+      // A forge's compare page lists the commits that only the second revision
+      // has, so swap the revisions when going back.
       compareUrl:
         direction === 'back'
           ? links.compare(to.commit, from.commit)

@@ -70,8 +70,8 @@ export async function indexCommits(
 }
 
 /**
- * An administrator may add a missing grant or module at any time. Waiting for
- * as long as the version has existed doubles the delay with each attempt.
+ * Returns when to retry. Retries never end, because an administrator may add a missing grant
+ * or module at any time. The delay is the version's age, so it doubles with each attempt.
  */
 function nextAttempt({ freight }: UnindexedFreight, now: Date): number {
   const age = now.getTime() - Date.parse(freight.createdAt);

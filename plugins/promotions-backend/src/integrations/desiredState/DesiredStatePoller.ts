@@ -16,9 +16,15 @@ import { unaffectedStates } from './unaffectedStates';
 
 /** Number of pipelines that are observed, and repositories polled, at a time. */
 const CONCURRENCY = 3;
-/** Number of pipelines without a known change that a start observes, and that a poll rechecks. */
+/**
+ * Number of pipelines with a stored state that are observed at startup. The rest
+ * are postponed, and each poll rechecks this many of them.
+ */
 const MAX_ROUTINE_OBSERVATIONS = 10;
-/** An unknown state can have a cause outside its repository, such as a grant. */
+/**
+ * Number of polls between retries of a state that has an error. It is retried even without
+ * a new commit, because the cause can be outside the repository, such as a missing grant.
+ */
 const ROUNDS_BETWEEN_RETRIES = 10;
 
 type Row = Awaited<ReturnType<Store['listDesiredStates']>>[number];
@@ -171,7 +177,7 @@ export class DesiredStatePoller {
         );
         const isAffected = unaffected.size < behind.length;
         if ((isAffected || isShared(onBranch)) && heads.has(branch)) {
-          // One process loads the files for all observations and reports of this commit.
+          // Preload the files in one read, which all observations and reports of this commit share.
           const paths = pathsOf(onBranch.flatMap(({ fields }) => fields));
           await files.sharedReader(branchQuery).read([head], paths);
         }
@@ -187,11 +193,15 @@ export class DesiredStatePoller {
     });
   }
 
-  /** At a start, all pipelines are new. Polls keep a stored state current, so most can wait. */
+  /**
+   * Observes a pipeline for the first time in this process. At startup, that applies to all
+   * pipelines, so most of those with a stored state are postponed: polls keep it current.
+   */
   async #observeFirst(pipelineId: string): Promise<void> {
     this.#observedEarlier ??= this.store.listDesiredStates().then(
       rows => {
-        // The first reports must not wait for the next poll to load their files.
+        // Poll the repositories that many pipelines share right away, so that
+        // their files are loaded when the first deployment reports arrive.
         [...Map.groupBy(rows, row => repositoryKey(row.repository)).values()]
           .filter(isShared)
           .forEach(([{ repository }]) => void this.pushed(repository));
@@ -258,7 +268,10 @@ function isShared(rows: Row[]): boolean {
   return new Set(rows.map(it => it.pipelineId)).size > MAX_ROUTINE_OBSERVATIONS;
 }
 
-/** A new observation makes the result of the last poll obsolete. */
+/**
+ * Key of a state's last poll result. It includes the outcome of the last
+ * observation, so that a new observation invalidates that result.
+ */
 function keyOf(row: Row): string {
   const { pipelineId, searchedCommit, error } = row;
   return JSON.stringify([pipelineId, placeKey(row), searchedCommit, error]);

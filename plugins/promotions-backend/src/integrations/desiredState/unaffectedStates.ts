@@ -40,7 +40,7 @@ export async function unaffectedStates<State extends StoredDesiredState>(
   const paths = pathsOf(older.flatMap(({ fields }) => fields));
   const [files] = await git.read([head], paths);
   for (const state of older) {
-    // The observation reports a file that cannot be parsed.
+    // A file that cannot be parsed counts as changed, so that the observation reports the error.
     if (await haveSameValues(state.fields, files)) {
       unaffected.push(state);
     }

@@ -144,7 +144,8 @@ function listUnknownValues(
   if (creation !== 'Automatic' || subscriptions.length === 0) {
     return [];
   }
-  // A report without a value names a commit, which only git can offer.
+  // A report without a value names only a commit. That can be an artifact of the
+  // origin only if the origin has a git subscription.
   const offersCommits = subscriptions.some(({ uses }) => uses === 'git');
   return pipeline.stages
     .filter(it => it.external && it.freight.some(of => of.origin === name))
@@ -163,8 +164,9 @@ function findArtifact(listing: Artifact[], value: string) {
 }
 
 /**
- * Returns a time before the freight of all newer artifacts. It leaves one
- * millisecond for each artifact in between, which another stage may run.
+ * Returns a time for an older artifact's freight that precedes the freight of all
+ * newer artifacts. It reserves one millisecond for each artifact in between,
+ * which may become freight later if another stage runs it.
  */
 function findTimeBefore(freight: Freight[], newer: Artifact[], now: Date) {
   const times = newer.flatMap((artifact, index) =>

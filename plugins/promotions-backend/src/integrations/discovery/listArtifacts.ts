@@ -51,7 +51,10 @@ export async function listArtifacts(
   );
 }
 
-/** A request has stricter limits for free text than a source. */
+/**
+ * Drops the subject and author of a commit if the API would reject the artifact.
+ * A request to create freight has stricter limits for text than a source has.
+ */
 function asInput(artifact: Artifact): Artifact {
   return artifact.kind === 'commit' &&
     !operations.createFreight.body!.safeParse({ artifacts: [artifact] }).success

@@ -12,9 +12,9 @@ import { identity } from '../../engine/tracking';
 const MAX_NAMED = 5;
 
 /**
- * Explains why the pipeline does not follow a source that goes back without
- * reporting withdrawals. Its listing may be partial, incremental or unordered,
- * so nothing is withdrawn on the basis of it.
+ * Returns timeline notes for a source that has dropped artifacts or gone back to
+ * an older one, but does not report withdrawals. No version is withdrawn on that
+ * basis, because the listing may be partial, incremental or unordered.
  *
  * @param tracked - before the poll
  * @param previous - the last listing that had artifacts, oldest first

@@ -26,8 +26,8 @@ const MAX_MOVED_VERSIONS = 100;
 export type MovedImages = Map<string, ImageArtifact>;
 
 /**
- * If a subscription has changed its repository, finds the images of earlier
- * versions that the new one has too. An image is its digest.
+ * If a subscription has changed its repository, finds the images of earlier versions
+ * that the new one has too. Two images are the same if their digests match.
  */
 export async function findMovedImages(
   context: DiscoveryContext,
@@ -116,7 +116,10 @@ export function withMovedImages<S extends PipelineSnapshot>(
       });
 }
 
-/** The source commit of an image has its name. */
+/**
+ * Replaces the moved images. The source commit of an image has the same name as
+ * the image, so it is renamed too.
+ */
 function movedArtifacts(artifacts: Artifact[], moved: MovedImages) {
   return artifacts.map(artifact => {
     const image = imagesIn([{ artifacts }]).find(

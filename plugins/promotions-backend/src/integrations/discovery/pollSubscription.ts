@@ -50,8 +50,9 @@ export interface DiscoveryContext {
   /** Timeout for polling one subscription. */
   timeoutMs: number;
   /**
-   * Set for a poll that may be routine (see `DiscoveryInput.routine`). One that
-   * comes sooner than this after the last was requested, perhaps by another replica.
+   * Minimum time since the last poll for this one to count as routine (see
+   * `DiscoveryInput.routine`). A poll that comes sooner must have been requested,
+   * perhaps by another replica. Unset if the poll cannot be routine.
    */
   routineAfterMs?: number;
 }
@@ -120,7 +121,8 @@ export async function pollSubscription(
     timeoutMs / 1000
   } s. To allow more time, ask an administrator to raise promotions.discovery.timeout.`;
   const mask = new Mask([]);
-  // Other criteria may be met by artifacts that the cursor has passed.
+  // Discard the cursor if the criteria have changed: artifacts that it has
+  // already passed may meet the new ones.
   const restarts = criteria !== before.criteria?.expression;
   try {
     const found = await withTimeoutMessage(timeoutMs, timeoutMessage, signal =>
@@ -187,7 +189,8 @@ export function listSubscription(
   origin: Origin,
   state: TrackingState,
 ): Promise<PollResult> {
-  // A source lists them when the origin has new criteria.
+  // A source lists older artifacts when the origin has new criteria, so simulate
+  // new criteria that accept everything.
   return pollSubscription(
     context,
     snapshot,

@@ -145,7 +145,8 @@ async function findMismatch(
   if (target.digest === image.digest || target.listsExpected) {
     return [];
   }
-  // A later build can move a followed tag before CI reports this one.
+  // If the subscription follows this tag, a later build may have moved it before
+  // CI reported this one. Another digest then does not prove a mismatch.
   if (subscriptionOf(origin, image)?.tag === image.tag) {
     throw new Error(`The tag points to ${target.digest}.`);
   }

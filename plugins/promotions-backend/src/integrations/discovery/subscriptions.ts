@@ -67,7 +67,7 @@ export async function discoverOnce(
     ...results.flatMap(({ state }, index) =>
       changedArtifacts(states[index].tracked, state.tracked),
     ),
-    // They may have been withdrawn from the previous repository.
+    // Recheck the moved images: they may be marked as withdrawn from their previous repository.
     ...[...moved.values()].map(identity),
   ]);
   if (sets.length + notes.length + changed.size > 0) {

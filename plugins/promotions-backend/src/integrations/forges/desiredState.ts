@@ -45,7 +45,8 @@ export function desiredStateOf(
   isCurrent: boolean,
 ): DesiredState | undefined {
   const archived = progress.told === 'success' ? SUCCESS : undefined;
-  // Ignore the rollback, so that a failure remains a failure.
+  // Compute the outcome without the rollback, so that a failed release that was
+  // rolled back is still shown as failed.
   const desired = promotion
     ? DESIRED_STATES[releaseOutcome({ promotion, ...followed }).state]
     : archived;

@@ -146,7 +146,7 @@ function toResolved(
   { message, title = message, titlePrefix = '', outcome }: Ending,
 ): NotificationSendOptions {
   const state = asPlainText(message);
-  // The alarm of a shared system names no pipeline.
+  // Alarms about an outage of a shared system have no pipeline prefix in their title.
   const prefix = payload.title.startsWith(titlePrefix) ? titlePrefix : '';
   const earlier = payload.title.slice(prefix.length);
   const changes = outcome

@@ -193,7 +193,10 @@ export class Notifier {
     );
   }
 
-  /** Checks the reference first, so that the errors of a team's first file are notified. */
+  /**
+   * Only a generated pipeline can be muted. Check the document's ref before the stored pipeline,
+   * so that errors are notified when a team's first file replaces a generated pipeline.
+   */
   async #isMuted({ id, document }: PipelineSummary): Promise<boolean> {
     if (document.ref !== GENERATED_REF) {
       return false;

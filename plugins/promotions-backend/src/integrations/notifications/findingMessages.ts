@@ -29,12 +29,16 @@ import {
   listApprovers,
 } from '../../engine/approvals/pendingApproval';
 
-/** The finding's own action tells the requester whom to ask. */
+/**
+ * The action shown to users who can override. The finding's own action is worded
+ * for the requester, and says whom to ask.
+ */
 const OVERRIDE_ACTION = 'Override or decline it under Needs my approval.';
 
 /**
- * Gives a request its own inbox entry. One request can end in the pass in which
- * the next of the same promotion begins, and its outcome must not replace that.
+ * Notification scopes that give each kind of request its own inbox entry. One request
+ * of a promotion can end in the same pass in which its next one begins. With a shared
+ * scope, the outcome of the first would replace the notification of the second.
  */
 const REQUEST_SCOPES: Partial<Record<string, string>> = {
   needsOverride: 'override',
@@ -51,7 +55,7 @@ export function findingDraft(subject: Subject): MessageDraft | undefined {
     dataOf(entry, 'finding') ?? deriveFinding(subject);
   const { needs, cause, title, links = [] } = finding;
   const requester = promoter(promotion);
-  // It has started or ended since.
+  // Drop the notification of a request whose promotion has started or ended in the meantime.
   if (
     kind === 'approval-wanted' &&
     isInGroup(finding, 'request') &&
@@ -62,7 +66,7 @@ export function findingDraft(subject: Subject): MessageDraft | undefined {
     return undefined;
   }
   const owners = toOwners(subject);
-  // The user who rolled back or aborted knows.
+  // Do not notify the user who rolled back or aborted.
   const actor =
     (finding.kind === 'rolledBack' && promotion?.requestedBy) ||
     (finding.kind === 'abortedPartway' && promotion?.abortRequestedBy);

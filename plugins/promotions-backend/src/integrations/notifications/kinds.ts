@@ -18,7 +18,10 @@ export {
 
 type ByMessage<T> = Partial<Record<OutboxMessage['kind'], T>>;
 
-/** News and the messages of steps. Problems and requests are findings. */
+/**
+ * Notification kinds of informational events and of messages from steps. Problems
+ * and requests are notified as findings instead.
+ */
 const EVENT_KINDS: ByMessage<NotificationKind> = {
   'promotion.succeeded': 'promotion-ended',
   'promotion.aborted': 'promotion-ended',
@@ -30,7 +33,10 @@ const EVENT_KINDS: ByMessage<NotificationKind> = {
   'stage.madeExternal': 'changed-outside',
 };
 
-/** The finding that a message without one stands for. An archived pipeline has no findings. */
+/**
+ * The kind of finding to assume for a message that carries none, such as a
+ * message of an archived pipeline.
+ */
 const FINDING_BY_MESSAGE: ByMessage<FindingKind> = {
   'approval.asked': 'needsApproval',
   'promotion.planChanged': 'requestOutdated',

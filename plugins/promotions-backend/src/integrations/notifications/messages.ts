@@ -122,7 +122,10 @@ function approverDenied(subject: Subject): MessageDraft | undefined {
   };
 }
 
-/** The findings of the rollback follow, such as a pull request to merge. */
+/**
+ * Announces the request only. What the rollback needs next, such as a pull
+ * request to merge, is notified by its findings.
+ */
 function autoRollbackRequested(subject: Subject): MessageDraft {
   const { entry, promotion } = subject;
   return {
@@ -204,7 +207,7 @@ function documentBroken(subject: Subject): MessageDraft | undefined {
  */
 function promotionEnded(subject: Subject): MessageDraft | undefined {
   const { promotion, entry, run } = subject;
-  // If it may have changed the stage, it is a finding.
+  // Skip a promotion that may have changed the stage, because a finding notifies of it.
   if (
     !promotion ||
     (entry.hasFindings && promotion.desiredState && !supersededBy(promotion))
@@ -231,7 +234,10 @@ function promotionEnded(subject: Subject): MessageDraft | undefined {
   };
 }
 
-/** A rollback has its own notification. */
+/**
+ * Notifies the requester of a superseded release, unless a rollback has replaced
+ * it. A rollback has its own notification.
+ */
 function releaseSuperseded(subject: Subject): MessageDraft | undefined {
   const { promotion, entry, isRolledBack } = subject;
   return promotion?.trigger === 'person' && !isRolledBack

@@ -54,7 +54,8 @@ function replaceKnown(
   nameOf: (ref: string) => string | undefined,
 ): string {
   return replaceNames(text, (name, isActor) => {
-    // Only users act, but a group of the same name can be an approver.
+    // A user and a group can have the same name. An actor is always a user, but
+    // an approver can be either. Leave an ambiguous name unchanged.
     const refs = known.filter(
       ref => entityName(ref) === name && (!isActor || ref.startsWith('user:')),
     );

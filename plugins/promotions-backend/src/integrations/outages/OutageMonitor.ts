@@ -6,12 +6,18 @@ import { placeOf } from '../notifications/placeOf';
 import { OUTAGE_KIND, outageNotification } from './outageNotification';
 import { PipelineAccess } from '../../engine/PipelineAccess';
 
-/** One pipeline can fail for ever, which must not hide later outages of its host. */
+/**
+ * A failure that begins this long after the last notification counts as a new outage.
+ * Otherwise, one pipeline that fails permanently would hide all later outages of its host.
+ */
 const NEW_OUTAGE_AFTER_MS = 24 * 60 * 60_000;
 
 /** Turns the stored facts about a shared system into one notification per outage. */
 export class OutageMonitor {
-  /** Time before the start does not count, because nothing may have polled. */
+  /**
+   * An outage is measured from this time at the earliest, because nothing may
+   * have polled before the backend started.
+   */
   readonly #startedAt: number;
 
   constructor(
@@ -32,7 +38,8 @@ export class OutageMonitor {
     for (const facts of outages) {
       const { seenAt = Infinity, notifiedAt = -Infinity } =
         stored.get(facts[0].system) ?? {};
-      // A fact from before the end of the grace period may only be outdated.
+      // Require a failure that was confirmed after the alert delay had passed.
+      // One that was last seen earlier may have ended since.
       const cause = facts.find(
         ({ since, confirmedAt = now.getTime() }) =>
           since > notifiedAt + NEW_OUTAGE_AFTER_MS &&

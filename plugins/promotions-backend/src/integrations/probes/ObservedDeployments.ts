@@ -112,8 +112,8 @@ export class ObservedDeployments {
   }
 
   /**
-   * Without a target to report for, only the status can show that the healthy
-   * workload runs another version.
+   * Replaces a healthy status if the workload runs another version's images. This applies to
+   * a probe that reports for no target, so that no deployment report can show the mismatch.
    */
   async #ifSameImages(
     { probe, matcher, version }: ProbeSession,
@@ -165,7 +165,8 @@ export class ObservedDeployments {
       }
       return result;
     } catch (error) {
-      // The environment only accepts other senders, which report instead.
+      // The environment accepts reports only from other senders. That is no error for
+      // a step's health check, because those senders report the deployment instead.
       if (probe.askedBy === 'step' && error instanceof NotAllowedError) {
         return first;
       }
@@ -225,7 +226,8 @@ export class ObservedDeployments {
     const selected = await matcher.select(place, deployment);
     const stored =
       selected.length > 0 ? await this.#stored.load(place) : undefined;
-    // A step's health check leaves a target to another sender while that reports.
+    // If the target's last report came from another sender, a step's health check
+    // reports only when that sender is overdue.
     if (
       askedBy === 'step' &&
       stored?.sender?.startsWith(`${watch.uses}:`) === false &&

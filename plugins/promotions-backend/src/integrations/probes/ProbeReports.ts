@@ -10,8 +10,9 @@ import { PipelineAccess } from '../../engine/PipelineAccess';
 import { EngineSnapshot } from '../../engine/administration/rules';
 
 /**
- * The one snapshot of a probe, and the reports that its write will apply. A watch
- * sees a state again, so its reports need no stored event unless git must be read.
+ * The snapshot that a probe reads once, and the reports that its write will
+ * apply. A lost report is observed again by the next probe, so reports are stored
+ * as events only if git must be read to resolve them.
  */
 export class ProbeReports {
   readonly events: PendingEvent[] = [];

@@ -118,7 +118,8 @@ export async function probeOnce(
         if (stored?.status !== status) {
           return condition;
         }
-        // The stored result has the details of the failure, but not later changes.
+        // The status is unchanged, so keep the stored result, which has the details of the
+        // failure. Take only the list of changes, which may have grown, from the new one.
         const { changes } = condition.diagnosis ?? {};
         const diagnosis = changes
           ? { ...stored.diagnosis, changes }
@@ -128,14 +129,16 @@ export async function probeOnce(
       if (!stored || (stored.expiresAt ?? '') <= observedAt) {
         return condition;
       }
-      // Pods change during a long sync, although its health is not decided yet.
+      // Keep the stored status, but update the workloads: pods change during a
+      // long sync, before its health is decided.
       return hasOtherWorkloads(stored, workloads)
         ? { ...stored, workloads }
         : undefined;
     });
     return { hasResponded: true };
   }
-  // The effect of `False` depends on the stage's current freight.
+  // Always write `False` with an engine pass, because its effect depends on the
+  // stage's current freight.
   const isExtended =
     condition.status !== 'False' &&
     !reports?.events.length &&
@@ -148,7 +151,7 @@ export async function probeOnce(
 }
 
 /**
- * Queries a source that has a live watch, without a statement or a lease.
+ * Queries a source that has a live watch, without a database query or a lease.
  *
  * @returns the condition, `provisional` if the stored one stands for now, or
  * undefined if the target may have changed

@@ -19,8 +19,8 @@ export function withReporters(
       ({ askedBy, watch }) =>
         askedBy === by &&
         sources.source(watch.uses)?.reportsDeployments &&
-        // A declared empty list adds only health, as for a stage's Redis.
-        // A step's check reports the promoted version even without a revision.
+        // A declared watch with `revisionFrom: []` reports only health, as for a stage's
+        // Redis. A step's check reports the promoted version even without a revision.
         (by === 'step' || !isDeepStrictEqual(watch.config.revisionFrom, [])),
     ),
   );

@@ -89,7 +89,8 @@ export async function writeResult(
     batches.change<Condition | 'skipped' | undefined>(pipelineId, {
       apply: (read, { stored: before, now }) => {
         const fresh = isFirst ? withEvents(read, events, snapshot) : read;
-        // The version of a step's check does not follow its target.
+        // A step's check is about the promoted version, whatever its target runs. The probe's
+        // own events therefore cannot change that version, and only stored events count.
         const pending = probe.askedBy === 'step' ? before.events : fresh.events;
         if (isFirst && pending.length > 0) {
           return { next: fresh, result: 'skipped' };
@@ -103,7 +104,8 @@ export async function writeResult(
       },
       ...(isFirst && { initial, withPublished: events.length > 0 }),
     });
-  // Pending events may change the version. A skipped write applies them.
+  // Pending events may change the version that the result is about. If there are
+  // any, the first write only applies them, and the second one stores the result.
   const first = await write(true);
   const changed = first === 'skipped' ? await write(false) : first;
   if (typeof changed === 'object') {
@@ -134,7 +136,10 @@ function withEvents(
     : snapshot;
 }
 
-/** How long a status has lasted counts per version, even if it stays the same. */
+/**
+ * Adds the result to the snapshot. If it is about another version, `lastTransitionAt`
+ * is reset even if the status is the same, because durations are measured per version.
+ */
 export function withResult(
   snapshot: EngineSnapshot,
   result: Condition,

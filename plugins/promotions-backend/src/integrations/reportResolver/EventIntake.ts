@@ -30,7 +30,10 @@ export const DEFAULT_INTAKE: IntakeLimits = {
   timeoutMs: 10_000,
 };
 
-/** The delay while many targets report a commit, as on a shared branch. */
+/**
+ * Longer batching delay for when many reports are repeats, as when every target
+ * on a shared branch reports the same new commit.
+ */
 const REPEAT_DELAY_MS = 30;
 
 const ACCEPTED: EventOutcome = {
@@ -188,8 +191,8 @@ export class EventIntake {
     const batch = [...this.#waiting].slice(0, this.#limits.batch);
     for (const arrival of batch) {
       this.#waiting.delete(arrival);
-      // Under load, the oldest events would otherwise be stored, and yet all
-      // time out and be sent again.
+      // Restart the timeout for the write. Otherwise, under load, events that have waited long
+      // would time out while they are being stored, and their senders would send them again.
       arrival.timeout.refresh();
     }
     this.#hasManyRepeats =

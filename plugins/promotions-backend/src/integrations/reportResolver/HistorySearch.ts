@@ -64,7 +64,10 @@ interface SearchQueue {
  */
 export class HistorySearch {
   readonly #results = new Cache<SearchResults>();
-  /** Not in the shared budget: a result that is evicted before its pass is searched again. */
+  /**
+   * Recent results, outside the memory budget that the caches share. If a result
+   * were evicted before a pass has used it, the search would have to run again.
+   */
   readonly #recent = new LRUCache<string, SearchResults>({
     max: 1_000,
     ttl: 60_000,
@@ -237,7 +240,8 @@ export class HistorySearch {
           ? { contains: [], isMissing: !fields && readings?.has(commit) }
           : await this.#find(pipelineId, lookup, signal);
       if (contains.length > 0 && readings?.has(commit)) {
-        // It may have arrived meanwhile, and its files outrank its ancestry.
+        // Read the files again, because the commit may have arrived since the first read.
+        // Its version fields take precedence over the promoted commits that it contains.
         fields = (await read([commit]))?.get(commit);
       }
       if (!isMissing || !this.#mayArrive(commit)) {

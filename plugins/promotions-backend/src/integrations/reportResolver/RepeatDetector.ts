@@ -36,8 +36,11 @@ export interface ReportedVersions extends Pick<
 }
 
 /**
- * @param reporter - A sender reports each commit once, so any running promotion counts.
- * A probe runs again when a promotion lands, so one that waits for a merge does not.
+ * Selects the versions and target states of one stage.
+ *
+ * @param reporter - determines which promotions count for `isReleasing`. A sender reports each
+ * commit only once, so all of them count. A probe runs again when a promotion lands, so only
+ * those that have landed count, and not one that waits for a merge.
  */
 export function selectStageVersions(
   snapshot: WatchedSnapshot,
@@ -186,7 +189,10 @@ export class RepeatDetector {
   }
 }
 
-/** Rules use the time of a failure, and of a target that has left its promoted version. */
+/**
+ * Whether a stored report can be repeated without effect. A failure cannot, and neither can the
+ * report of a target that has left its promoted version, because rules depend on their times.
+ */
 function isFinal({ phase, freight, value, expected }: TargetReport): boolean {
   return (
     phase === 'Succeeded' &&

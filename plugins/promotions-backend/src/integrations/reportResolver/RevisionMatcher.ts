@@ -256,7 +256,8 @@ export class RevisionMatcher {
           revisions,
         })) {
           let meaning = resolveRevision(snapshot, at, item);
-          // Otherwise, every commit to the branch interrupts the health status.
+          // Wait briefly for git. Otherwise, the result would be undefined after
+          // every new commit to the branch, which would interrupt the health status.
           if (meaning.kind === 'open') {
             const read = await this.options.commits.read(snapshot, [
               meaning.lookup,

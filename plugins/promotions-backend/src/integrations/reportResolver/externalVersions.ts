@@ -46,8 +46,9 @@ export function identifyVersions(
 }
 
 /**
- * Chooses the image that stands for an origin. A second workload may keep an older
- * one. If a promoted version has several images, one that has not arrived decides.
+ * Chooses the image that represents an origin: normally the newest, because a
+ * second workload may keep an older one. If a promoted version has several images
+ * and one has not arrived, the image that runs in its place is chosen.
  */
 function chooseImage(
   observed: Observed,

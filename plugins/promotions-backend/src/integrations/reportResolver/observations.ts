@@ -40,20 +40,22 @@ export function isNews(
   ) {
     return false;
   }
-  // A target cannot store every revision, so the one that it has stands for all.
+  // A target's state cannot store every revision that was reported together. If
+  // the stored one matches any of them, treat all of them as unchanged.
   if (
     (wereReported ?? !stored.reports) &&
     all.some(it => it.phase === stored.phase && matches(it, stored))
   ) {
     return false;
   }
-  // The old image has also survived the next release.
+  // The same image is news if another version is expected now: the target has
+  // kept its old image through one more release.
   const { expected = stored.expected } = seen;
   if (wereReported === false && expected !== stored.expected) {
     return true;
   }
-  // The reports of origins outlast an unknown revision, so the end of that
-  // revision is news even though they are the same as before.
+  // The stored report of each origin is kept while the target runs an unknown revision. When the
+  // target leaves that revision, the observation is news even though it matches those reports.
   const isCurrent =
     all.some(it => matches(it, stored)) ||
     stored.reports?.some(({ revision }) => revision === stored.revision);

@@ -79,7 +79,10 @@ export function promotedSources(
   return [(source ?? sources[0]).revision];
 }
 
-/** A pushed commit may only set this chart version in a parent application. */
+/**
+ * Whether the source's revision is the chart version of exactly one freight. A promotion
+ * may push a commit that only sets this chart version in a parent application.
+ */
 function isChartOfOne(freight: Freight[], { revision }: DeployedSource) {
   const having = freight.filter(({ artifacts }) =>
     freightMatchesRevision(

@@ -198,7 +198,8 @@ function checkImage(
   ) {
     return { kind };
   }
-  // A finished pod does not come back once it is gone.
+  // If an earlier report confirmed the version, the other image cannot be that of
+  // a finished pod, because such a pod does not come back.
   if (!isListed || staysUndone || last?.imageMatch === 'confirmed') {
     return contradicted;
   }
@@ -221,7 +222,8 @@ function wasDeployed(
     return drift.imageMatch !== 'overridden';
   }
   const last = state && reportAbout(state, freight);
-  // The sync of a change by hand replaces the report about the release.
+  // Syncing a manual change replaces the release's report with a `Started` one. In
+  // that case, check whether the version was running before, or had a failed run.
   return last?.phase === 'Started'
     ? last.running === freight ||
         runs.some(

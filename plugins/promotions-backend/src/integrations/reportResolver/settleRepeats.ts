@@ -77,14 +77,16 @@ async function toRepeat(
     mayRepeat(report) &&
     // A release may wait for any report, even of the same commit.
     !versions.isReleasing &&
-    // Such a report keeps the stored diagnosis, unless it reports a health check.
+    // The diagnosis must stay the same. A report with `announcesChanges` keeps
+    // the stored diagnosis, unless it reports a health check.
     ((diagnosis?.announcesChanges && !diagnosis.checked) ||
       isDeepStrictEqual(diagnosis, state.diagnosis)) &&
     (await detector.isRepeat(
       { versions, target, outbound },
       candidates ?? { phase, revisions: [revision], imageMatch },
     ));
-  // Of several sources, the event may name another than the stored one.
+  // If the target has several sources, the event may name the revision of another
+  // source than the stored report does. Keep the stored revision in that case.
   const revisionOf = (stored: string) =>
     (candidates?.sources?.length ?? 0) > 1 ? stored : revision;
   return isRepeat

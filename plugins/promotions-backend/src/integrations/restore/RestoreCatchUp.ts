@@ -81,7 +81,7 @@ export class RestoreCatchUp {
         const isSame =
           actual === digest &&
           isDeepStrictEqual(snapshot.current, survey.snapshot.current);
-        // A repeated request finds nothing left to do.
+        // A changed plan is no conflict if nothing is left to adopt, as when a request is repeated.
         if (!isSame && adoptions.length > 0) {
           throw new ConflictError(
             'The pipeline has changed since its plan was made. Catch up again.',

@@ -32,9 +32,9 @@ interface Settled {
 }
 
 /**
- * Runs the probes of one replica. A probe normally takes a lease and stores its
- * result. While it is settled, each replica compares its own watch with the last
- * result instead, so a change that concerns no target costs no statement.
+ * Runs the probes of one replica. A probe normally takes a lease and stores its result.
+ * While it is settled (see {@link Settled}), each replica compares its own watch with
+ * the last result instead, so a change that concerns no target needs no database query.
  */
 export class ProbeRunner {
   /** By pipeline, stage and probe. */
@@ -92,7 +92,8 @@ export class ProbeRunner {
       await this.parts.probeStage(probe.pipelineId, probe.stage);
     }
     const untilRenewal = Math.max(0, settled.renewAt - performance.now());
-    // The source may repeat a request to the controller in its next probe.
+    // After a provisional result, probe again at the normal interval, so that the
+    // source can repeat its request to the controller.
     return isSame === 'provisional'
       ? { nextInMs: Math.min(untilRenewal, nextProbeIn(probe.watch, 0)) }
       : { nextInMs: untilRenewal };
@@ -205,7 +206,10 @@ export class ProbeRunner {
   }
 }
 
-/** A condition that a user has declared is observed at its interval. */
+/**
+ * Returns the delay until a settled condition is renewed. A condition that a user has declared
+ * keeps its interval. An implicit one is renewed less often while the pipeline has no work.
+ */
 function findRenewalDelay({ watch, askedBy }: Probe, input: ProbeInput) {
   const isImplied =
     askedBy === 'step' ||

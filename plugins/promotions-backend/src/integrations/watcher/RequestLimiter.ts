@@ -3,7 +3,10 @@ import { WriteBatcher } from '../../lib/WriteBatcher';
 
 /** Polls that can start within this time are claimed in one batch. */
 const BATCH_WINDOW_MS = 500;
-/** A batch shares its turns of the event loop, and its snapshots are in memory together. */
+/**
+ * Limited because the polls of a batch run in the same event loop iterations, and
+ * their snapshots are in memory at the same time.
+ */
 const MAX_BATCH_SIZE = 50;
 /** Weight of the latest request in the moving average of durations. */
 const SMOOTHING_FACTOR = 0.1;

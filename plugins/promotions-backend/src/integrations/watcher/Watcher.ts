@@ -23,9 +23,9 @@ import { LEASE_MARGIN_MS, ProbeRunner } from './ProbeRunner';
 import { RequestLimiter } from './RequestLimiter';
 import { Probe } from '../probes/Probe';
 
-/** A refresh does not repeat a poll that is younger, to spare the hosts. */
+/** A refresh skips origins that were polled within this time, to limit the load on their hosts. */
 const MIN_REFRESH_AGE_MS = 5_000;
-/** A poll that comes after this share of its interval was merely due. */
+/** A poll counts as routine, and not as requested, if this fraction of its interval has passed. */
 const ROUTINE_SHARE = 0.9;
 const REVISIONS_KEY = 'revisions/';
 const REGISTRY_SOURCES = ['image', 'chart'];
@@ -326,7 +326,8 @@ export class Watcher {
       },
     );
     if (next && next.nextInMs > inMs + holdMs) {
-      // The due time was stored under a longer interval.
+      // The stored due time is further away than the interval allows, so the
+      // interval has been shortened since. Make the poll due now.
       await this.#coordinator.wake(pipelineId, '');
       return { nextInMs: 1_000 };
     }

@@ -132,7 +132,7 @@ export class Environments {
     const cache = this.#cache.get(key) ?? {
       membership: this.#find(stage, pipeline),
     };
-    // The environment itself is shared.
+    // Only the reason counts toward the entry's size, because all entries share the environments.
     this.#cache.set(key, cache, cache.membership?.reason?.length ?? 0);
     return cache.membership;
   }

@@ -162,7 +162,8 @@ export function findReferencedPart(
   if (!owned.paths) {
     return owned.branches ? (branch ?? owned.branches[0]) : '';
   }
-  // Paths may start with the clone directory, which is also among the paths.
+  // A path may start with the directory of the clone, which is itself one of the
+  // paths. So also try each path relative to the others.
   const folders = new Set([...paths].map(resolvedPath));
   return [...paths].find(text =>
     [...relativePaths(resolvedPath(text), folders)].some(path =>

@@ -75,7 +75,8 @@ function overlap(
   if (!first || !second) {
     return true;
   }
-  // Filling a wildcard finds partial overlaps, as of `release/*` and `*-prod`.
+  // Substitute one pattern for the other's wildcard to find partial overlaps. For
+  // example, `release/*` and `*-prod` both match `release/*-prod`.
   const fill = (a: string, b: string) => a.replace(/\*+/, () => b);
   return first.some(a =>
     second.some(b =>

@@ -73,7 +73,8 @@ export function decideForUser(
   if (!is(...promotionsPermissions)) {
     return allowIf(false);
   }
-  // An approval also requires a place in its `from`, or the permission to promote.
+  // Everyone gets the permission to approve, because an approver must also be
+  // listed in the gate's `from`, or have the permission to promote.
   if (is(pipelineReadPermission, stageReadPermission, gateApprovePermission)) {
     return allowIf(true);
   }

@@ -40,7 +40,7 @@ export interface DeploymentRecord extends Omit<
   failedAt?: string;
 }
 
-/** A failure that is noticed this soon is dated to its deployment. */
+/** A failure that is noticed within this time of its deployment counts as having begun with it. */
 const MAX_DETECTION_MS = 24 * 3_600_000;
 
 export interface DeploymentProgress {
@@ -92,8 +92,8 @@ export interface DeploymentContext {
   /** IDs of the freight that the promotion rolls back. */
   rolledBack?: readonly string[];
   /**
-   * Set if the promotion cannot have recorded a rollback, because an earlier
-   * release made it, or a policy that follows the upstream stage.
+   * Set if `rolledBack` may be missing although the promotion went back: it was stored
+   * without that information, or was made by a policy that follows the upstream stage.
    */
   unrecorded?: boolean;
   /** The earlier deployments of the freight to the stage. */
@@ -321,7 +321,8 @@ function oldestCommit(freight: Freight, known: Freight[], reached?: Freight) {
     latestTime(delivered.filter(item => item.name === name)) ??
     latestTime(delivered) ??
     '';
-  // A hotfix says nothing about the commits of a release that predates it.
+  // If `reached` is a hotfix that was built after this release, the release's
+  // commits can be older than the hotfix and still be new to the stage.
   const isParallel = (item: Freight) =>
     freightMadeAt(item) < freightMadeAt(reached);
   return known

@@ -80,7 +80,7 @@ export function listReleasedVersions(
         return [];
       }
       const { id: promotionId, environment } = promotion;
-      // The stage's current freight has a run of its own.
+      // Omit the stage's current freight, which is already listed with its own run.
       const members = promotion.freight.filter(
         id => !records!.current.some(it => it.freight === id),
       );

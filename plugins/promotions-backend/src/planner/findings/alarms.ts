@@ -12,8 +12,8 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/internal';
 
 /*
- * An alarm is a notified problem whose end has not been notified. It is stored
- * as an incident, whose `endedAt` is the time since which the problem is away.
+ * An alarm is a problem that has been notified, and whose end has not been notified yet. It is
+ * stored as an incident, whose `endedAt` is the time since which the problem has been absent.
  */
 
 const MINUTE_MS = 60_000;
@@ -68,7 +68,8 @@ export function nextAlarms(
     freight: [],
     startedAt: at,
   });
-  // An open alarm is not repeated, unless unknown health may be all that keeps it open.
+  // Do not notify a problem again while its alarm is open. The exception is unknown health:
+  // it keeps an alarm open although the problem may have ended, so this may be a new one.
   const isUnsure = facts.health.some(
     it => it.downSince && targetHealth(it) === 'unknown',
   );
@@ -77,7 +78,8 @@ export function nextAlarms(
       isUnsure ||
       !find(`alarm/${findProblemEnd(finding)}`)?.notified?.includes(key),
   );
-  // The next release can start in the pass in which one succeeds.
+  // Ignore a release that has only just started in this pass, so that it does not
+  // hide the success of the previous one.
   const isSettled = listOpenReleases(facts).every(
     it => !it.run && it.since === at && !it.promotion?.retryOf,
   );
@@ -141,7 +143,10 @@ function isPresent(
   );
 }
 
-/** An attempt to end a problem hides its finding, whether or not it succeeds. */
+/**
+ * Whether a release in progress hides the problem's finding. The finding's absence
+ * then does not mean that the problem is over, because the release may still fail.
+ */
 function isHiddenByRelease(end: ProblemEnd, facts: StageFacts): boolean {
   return end === 'release'
     ? listOpenReleases(facts).length > 0

@@ -22,8 +22,8 @@ export function causeInTarget(
 }
 
 /**
- * Names the workload in a cause that is the state of the incoming version's pods.
- * A stored message can have an earlier count of them, so a reader shows that of `serving`.
+ * Adds the workload's name to a cause that describes the pods of the incoming version. The
+ * stored message can have an outdated number of pods, so clients show the number from `serving`.
  */
 export function withWorkload(finding: Draft, facts: StageFacts): Draft {
   const serving = readServing(facts);

@@ -149,7 +149,10 @@ export function stageFacts(source: PipelineSnapshot, stage: Stage): StageFacts {
   };
 }
 
-/** A verification keeps its evidence, unless a source now reports why it proves nothing. */
+/**
+ * Returns why the current versions lack evidence that they run. A version that was
+ * verified with evidence has no gap, unless a source explicitly reports one now.
+ */
 function findCurrentGap(
   snapshot: PipelineSnapshot,
   stage: Stage,

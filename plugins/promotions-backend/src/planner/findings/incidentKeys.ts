@@ -19,7 +19,8 @@ export function occurrenceOf(finding: Draft, facts: StageFacts): IncidentKey {
       ? { key: `${name}/${release.key}`, release: release.key }
       : { key: name };
   if (isInGroup(finding, 'down')) {
-    // A fix that does not help is news, but a rerun of its checks is not.
+    // Each release gets its own key, so that a fix that does not help is notified.
+    // A rerun of the checks in a final stage continues the open incident instead.
     return facts.isFinal && release?.isRerun
       ? { key: DOWNTIME }
       : perRelease(DOWNTIME);
@@ -30,12 +31,14 @@ export function occurrenceOf(finding: Draft, facts: StageFacts): IncidentKey {
       : { key: `${kind}/${finding.occurrence}` };
   }
   if (isInGroup(finding, 'request')) {
-    // A request can enter a state again without leaving it for a whole pass.
+    // A renewed request can return to the same state before any pass has seen it
+    // leave. Include `renewedAt` in the key, so that it is notified again.
     const { renewedAt = '' } =
       facts.queue.find(({ id }) => id === promotionId)?.request ?? {};
     return { key: `${kind}/${promotionId ?? freight[0]}/${renewedAt}` };
   }
-  // One incident covers all waiting versions, and must not hide a stall or `heldBack`.
+  // One incident covers all waiting versions. It has its own key, so that it does
+  // not suppress the notification of a stall or of `heldBack`.
   if (kind === 'unproven' || kind === 'manual') {
     return { key: kind };
   }

@@ -37,7 +37,8 @@ export function nextIncidents(options: IncidentOptions) {
   const { findings, isMuted, now } = options;
   const { open, notify, postponedUntil } = recordFindings(options);
   const alarms = nextAlarms(options, isMuted ? [] : notify);
-  // These incidents last for a whole release, but a relapse after their end is news.
+  // These incidents would last for the whole release. Close them when their alarm
+  // is resolved, so that a relapse during the same release is notified again.
   alarms.resolved
     .filter(({ end }) => end === 'recovery' || end === 'progress')
     .flatMap(it => it.keys)
@@ -89,7 +90,8 @@ function recordFindings(options: IncidentOptions) {
       record(DOWNTIME, finding);
     }
   }
-  // Steps wait without a new revision, and the fleet's row follows the revision.
+  // A waiting step does not change the pipeline's revision, but the fleet's row is
+  // updated only when that changes. Record an incident to cause a new revision.
   findings
     .filter(it => it.kind === 'waiting' && it.needs !== 'nobody')
     .forEach(it => record(occurrenceOf(it, facts).key, it));
@@ -121,7 +123,10 @@ function continues(incident: Incident, options: IncidentOptions): boolean {
   );
 }
 
-/** A target that fails long after another has become `Unknown` is a new problem. */
+/**
+ * Whether the failure of this incident continues. If its target has become
+ * `Unknown` and another target fails much later, that is a new problem.
+ */
 function isStillDown({ startedAt }: Incident, { health }: StageFacts): boolean {
   const failed = health.filter(it => targetHealth(it) !== 'healthy');
   const down = failed.filter(it => targetHealth(it) !== 'unknown');

@@ -27,8 +27,9 @@ export interface NotificationContext {
 }
 
 /**
- * The other owners also hear of a user's rollback, although it needs nobody.
- * Approvers have one incident per wait instead.
+ * Whether a finding is notified. A rollback is notified although it needs no
+ * action, so that the other owners learn of it. Findings for approvers are
+ * excluded, because each wait for an approval has its own incident.
  */
 export function isNotifiable(finding: Draft): boolean {
   return (
@@ -45,7 +46,8 @@ export function findDueTime(
 ): number | undefined {
   const { facts, upSince, isReadingChanges, now } = context;
   const at = now.toISOString();
-  // A restart begins the delay of a finding anew, unless Argo CD has measured it.
+  // After a restart, a delayed finding must be observed for the minimum delay
+  // again. Canary findings are exempt, because Argo CD measures their duration.
   const observedUntil = upSince ? toMillis(upSince) + MIN_ALERT_DELAY_MS : 0;
   const hasDelay =
     !isInGroup(finding, 'canary') &&
@@ -57,7 +59,7 @@ export function findDueTime(
   ) {
     return observedUntil;
   }
-  // The alarm names the last change if git answers in time.
+  // Wait briefly for git, so that the notification can name the last change.
   const readUntil = findNoticedAt(finding, facts, at) + MAX_GIT_WAIT_MS;
   const awaitsGit = isReadingChanges && FINDINGS[finding.kind].failure;
   return awaitsGit && readUntil > now.getTime() ? readUntil : undefined;
@@ -75,11 +77,12 @@ export function isDeferred(
 ): boolean {
   const { notification } = FINDINGS[finding.kind];
   return (
-    // The end of the promotion decides which version the change has replaced.
+    // Wait until the promotion ends: only then is it known which version the change replaced.
     (notification === 'changed-outside' && isPastPullRequest(facts)) ||
-    // A stall that outlasts the outage is notified then.
+    // A stall during an outage is notified only if it continues after the outage.
     (notification === 'stage-stalled' && finding.detailOf === 'outage') ||
-    // This would replace the alarm of a failure, which lasts until its checks pass again.
+    // Its notification would replace the alarm of the failure, which must stay
+    // until the checks pass again.
     (finding.kind === 'healthUnknown' && isDown)
   );
 }
@@ -88,7 +91,7 @@ export function isDeferred(
 export function isSilent(finding: Draft, context: NotificationContext) {
   const { facts, findings } = context;
   const { notification } = FINDINGS[finding.kind];
-  // After its release, the health of an earlier stage is only shown.
+  // In a stage that is not final, a loss of health outside a release is shown, but not notified.
   const isShownOnly =
     notification === 'stage-unhealthy' &&
     !facts.isFinal &&
@@ -135,7 +138,10 @@ function isPastPullRequest(facts: StageFacts): boolean {
   );
 }
 
-/** A controller can date a failure some seconds before a check has seen it. */
+/**
+ * Returns when Promotions noticed the finding. That can be later than `since`,
+ * because a controller can date a failure some seconds before a check sees it.
+ */
 function findNoticedAt(
   finding: Draft,
   { conditions }: StageFacts,

@@ -79,7 +79,8 @@ function superseded(
   if (!current || current === member || from.includes(current.id)) {
     return undefined;
   }
-  // A policy that follows its upstream decides in the same pass as the event.
+  // A policy can request a promotion in the same pass in which the current version
+  // entered. It then knew of that version, so equal times do not supersede its request.
   const wasKnown = promotion.trigger === 'policy' && !promotion.rollbackOf;
   const isSuperseded =
     isAfterRequest(promotion, entry.since, wasKnown) &&

@@ -116,7 +116,8 @@ function sameContent(a: Condition, b: Condition): boolean {
     a.reason === b.reason &&
     a.message === b.message &&
     a.freight === b.freight &&
-    // Each report can have another link, which must not restart a grace period.
+    // Ignore a changed link while the status is `False`. Each report can have
+    // another link, and rewriting the condition would restart the grace period.
     (a.url === b.url || a.status === 'False')
   );
 }

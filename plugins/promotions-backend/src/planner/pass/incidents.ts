@@ -125,7 +125,8 @@ export function planIncidents<S extends PipelineSnapshot>(
       });
     }
     for (const finding of next.notify) {
-      // Every stage that takes an origin directly has its findings.
+      // A finding about an origin appears in every stage that takes the origin
+      // directly. Notify it only once.
       const { origin } = finding.cause;
       if (
         origin &&

@@ -61,7 +61,8 @@ export function withLanding<S extends PipelineSnapshot>(
       ),
   );
   const failing = listFailing(facts, steps.at, findAlertDelay(facts));
-  // A way back needs less evidence against it than it takes to excuse a release.
+  // The failures to record against the replaced version. They can count sooner than `failing`:
+  // ruling a version out as a way back needs less evidence than excusing the new release.
   const leftWith = listFailingAtDeparture(facts, steps.at);
   const interrupts =
     promotion.trigger === 'policy' &&
@@ -83,7 +84,7 @@ export function withLanding<S extends PipelineSnapshot>(
   const leaving = facts.current
     .filter(it => hasOrigin(facts, promotion.freight, it.origin))
     .filter(it => !promotion.freight.includes(it.freight))
-    // After an interrupted promotion, the version has already left.
+    // Skip a version that an interrupted promotion has already replaced.
     .filter(it => findLatestRelease(facts, it.origin)?.run)
     .map(({ freight }) => freight)
     // A stage without pods does not show whether its version was healthy.

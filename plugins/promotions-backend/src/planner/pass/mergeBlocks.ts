@@ -21,7 +21,8 @@ export function planMergeBlocks<S extends PipelineSnapshot>(
     }
     const isWaiting =
       findAwaitedPullRequests(snapshot.conditions, promotion).length > 0;
-    // Missing rules also stop a push, unlike a freeze that began after the start.
+    // Missing rules block any promotion that has not landed, including one that only pushes.
+    // Other blockers, such as a freeze that began after the start, block only a merge.
     const isStopped =
       promotion.landing?.state !== 'landed' &&
       whyRulesAreMissing(snapshot, promotion) !== undefined;

@@ -115,7 +115,8 @@ function whyStopped(
     return !writeOn(state, [{ left: published }]);
   });
   if (unwritten.length < states.length) {
-    // It is half done, and stops only for a change that it would overwrite.
+    // The promotion has already written to some targets. Stop it only if it would
+    // overwrite an outside change in one of the others.
     return whyProtected({ ...snapshot, desiredStates: unwritten }, stage);
   }
   const index = snapshotIndex(snapshot);
@@ -128,7 +129,10 @@ function whyStopped(
   );
 }
 
-/** Verification in the new run removes the rollback mark. */
+/**
+ * Whether a version that was rolled back is in place again, and so needs a new
+ * run. Verification in that run removes the rollback mark.
+ */
 function isBack({ snapshot, now }: PassContext, entry: CurrentFreight) {
   const { stage, freight: id } = entry;
   const index = snapshotIndex(snapshot);

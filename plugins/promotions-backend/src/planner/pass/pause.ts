@@ -44,8 +44,9 @@ export function planPausedTasks({ snapshot, now }: PassContext): PassChanges {
 }
 
 /**
- * The pause aborts the promotions that followed these pull requests, and a
- * restored database does not know whether they have ended since.
+ * Sets open pull requests from before the pause to `Unknown`, unless a health
+ * check watches them. The pause aborts the promotions that tracked them, and a
+ * restored database does not know whether they have been merged or closed since.
  */
 export function planUntrackedRequests({ snapshot, now }: PassContext) {
   const isWatched = ({ url }: Condition) =>

@@ -21,7 +21,7 @@ export function trackProof<S extends PipelineSnapshot>(
 ): S {
   return assessUnproven(snapshot).reduce((next, { stage, ids, evidence }) => {
     const missing = findMissingEvidence(evidence, now);
-    // A probe that is between two results shows nothing, which must not replace a known cause.
+    // Keep the recorded cause if the probe merely has no result at the moment.
     return missing?.gap === 'unwatched' && !missing.isReported
       ? next
       : recordEvidence(next, { stage, freight: ids, gap: missing?.gap });

@@ -42,7 +42,8 @@ export function withRedeployment<S extends PipelineSnapshot>(
     return { next: snapshot, unchanged: false };
   }
   const sets = currentSets(current, stage);
-  // Otherwise, the run of the new members verifies the change.
+  // Only a promotion without any new member is a redeployment. If it has a new
+  // member, that member's run verifies the change.
   const isRepeat = promotion.freight.every(id =>
     sets.flat().some(it => it.freight === id && !it.adoptedFrom),
   );

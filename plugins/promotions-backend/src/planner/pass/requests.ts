@@ -175,7 +175,10 @@ function findUpstreamWait(
     : undefined;
 }
 
-/** Comes after the checks and before the locks, so that a train knows every obstacle before it starts. */
+/**
+ * Makes a train member wait for its wave. This applies after the checks have passed
+ * and before locks are taken, so that a train knows every obstacle before it starts.
+ */
 function findTurnWait(
   snapshot: PipelineSnapshot,
   promotion: Promotion,

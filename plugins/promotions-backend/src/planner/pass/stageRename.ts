@@ -46,9 +46,9 @@ const TEXT_KEYS = new Map([
 ]);
 
 /**
- * A stage is the place that it writes. A rename is exactly one removed and one
- * added stage, with the same environment, origins and non-empty version fields.
- * A return to a former name is one too, so that a revert loses no history.
+ * Detects a rename by identifying stages by the place that they write to. A rename is
+ * exactly one removed and one added stage, with the same environment, origins and non-empty
+ * version fields. A return to a former name is one too, so that a revert loses no history.
  */
 export function findStageRename(
   before: Declaration,

@@ -100,7 +100,8 @@ function planStage(context: PassContext, stage: Stage, changes: PassChanges) {
   const sets = currentSets(current, stage).filter(
     set => !set.some(entry => entry.adoptedFrom),
   );
-  // Tasks and health checks would now test another version.
+  // If an outside change has replaced a set, its run must end, because its tasks
+  // and health checks would test another version.
   const replaced = sets.filter(set =>
     set.some(entry => isReplacedOutside(snapshot, entry)),
   );
@@ -109,7 +110,8 @@ function planStage(context: PassContext, stage: Stage, changes: PassChanges) {
     .map(set => planSet(context, { stage, set, targets: counted }, changes));
   supersede(
     context,
-    // Without a run, the release would count as a success.
+    // Create a run to supersede if there is none. Without one, the release would
+    // count as a success.
     replaced
       .flat()
       .map(
@@ -229,7 +231,8 @@ function startRun(
     (entry.promotionId === undefined
       ? pipeline.stages.find(({ name }) => name === entry.stage)
       : promotions.find(item => item.id === entry.promotionId)) ?? {};
-  // A failure counts until another verification completes. A set shares its state.
+  // Carry a failed verification over to the new run: it counts until another verification
+  // completes. The members of a set share their state, so the first match is enough.
   const index = snapshotIndex(context.snapshot);
   const [lastFailedAt] = set.flatMap(({ stage, freight }) => {
     const status = index.freight(freight)?.status;

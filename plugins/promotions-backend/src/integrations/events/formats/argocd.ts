@@ -113,7 +113,8 @@ export function readArgoCd(
     // Older templates do not report when Argo CD assessed the health.
     healthSince: event.reconciledAt ? event.healthSince : at,
   });
-  // No trigger fires again once such a state resolves.
+  // Argo CD sends no further notification once an undecided state resolves, so
+  // fail the request to make it send this one again.
   const isUndecided = state.deployment
     ? state.undecidedUntil && !event.reconciledAt
     : event.phase === 'Succeeded' &&

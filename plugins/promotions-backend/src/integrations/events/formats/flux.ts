@@ -91,7 +91,8 @@ export function readFlux(body: unknown, sender: ConfiguredSender): ParsedBody {
   );
   const key = revisionFrom ?? (metadata[VERSION] ? VERSION : 'revision');
   const revision = revisionOf(metadata, key);
-  // Unlike Flux's own keys, an annotation still names the version that failed.
+  // After a Helm rollback, Flux's own keys name the restored release, but an annotation
+  // still names the version that failed. Report a revision from an annotation as failed.
   const isUndone = reason === 'RollbackSucceeded' && !OWN_KEYS.includes(key);
   const phase = isUndone ? 'Failed' : reported;
   const cause = readFluxCause(event);
@@ -101,7 +102,8 @@ export function readFlux(body: unknown, sender: ConfiguredSender): ParsedBody {
       cause.meaning === 'unhealthy' &&
       'promotions.sharedWith' in metadata &&
       !namesOwnResource(listUnready(cause), [place.entityRef ?? '']),
-    // A Kustomization announces each change, and Helm upgrades only after one.
+    // A Kustomization sends a `Started` event whenever it changes resources. A
+    // HelmRelease is upgraded only if something has changed.
     changedResources:
       involvedObject.kind === 'HelmRelease'
         ? reason.startsWith('Upgrade')
@@ -173,7 +175,8 @@ function phaseOf(
   hasTests: boolean,
 ): DeploymentEvent['phase'] | undefined {
   const { severity, reason } = event;
-  // An upgrade also fails if a newer change cancels it, or a webhook is down.
+  // Ignore an upgrade that was only interrupted, because a newer change canceled
+  // it or a webhook was down.
   const isInterrupted =
     reason === 'UpgradeFailed' && isUnreachable(readFluxCause(event).message);
   if (severity === 'trace' || isInterrupted || isDeletion(event)) {
@@ -186,11 +189,12 @@ function phaseOf(
   if (hasTests && BEFORE_TESTS.includes(reason)) {
     return 'Started';
   }
-  // The event names the restored release. Flux sends no event if that release
-  // is requested again.
+  // A Helm rollback counts as a success of the restored release, which the event
+  // names. Flux sends no further event if that release is requested again.
   const phase =
     reason === 'RollbackSucceeded' ? 'Succeeded' : PHASES[fluxMeaning(event)];
-  // A Kustomization sends unrelated events with the current reason of `Ready`.
+  // A Kustomization also sends unrelated events with the current reason of
+  // `Ready`. Ignore an event whose severity does not match its reason.
   return (phase === 'Failed') === (severity === 'error') ? phase : undefined;
 }
 

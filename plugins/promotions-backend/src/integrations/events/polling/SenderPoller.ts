@@ -104,7 +104,8 @@ export class SenderPoller {
     const bodies = await fetchBodies(sender, polledAt, signal);
     const { receiver } = this.options;
     const reported: SentEvent[] = [];
-    // Resolving reads the pipeline, so a likely event is resolved only if it is new.
+    // Selecting a revision reads the pipeline. For an event whose revision is almost
+    // certain (`isLikely`), do that only if the event differs from the stored report.
     const likely = new Map<string, ReadEvent<SentEvent>>();
     for (const [index, body] of bodies.entries()) {
       if (index % YIELD_EVERY === 0) {

@@ -113,7 +113,8 @@ function eventsOf(
     return [];
   }
   const { name, namespace, uid, annotations, generation = 0 } = data.metadata;
-  // An annotation can name the next version while the status is of the last one.
+  // Ignore a success of an earlier generation. An annotation may already name the
+  // next version, which would then be reported as deployed.
   if (
     outcome.reason.endsWith('Succeeded') &&
     (data.status?.observedGeneration ?? generation) < generation

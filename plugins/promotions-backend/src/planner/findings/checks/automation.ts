@@ -20,7 +20,8 @@ export const checkPauses: Check = ({
   isAutomatic,
 }) => [
   ...holds
-    // The hold of an automatic rollback only stops automatic promotion.
+    // The hold of an automatic rollback only stops automatic promotion, so omit
+    // it in a stage that has none.
     .filter(it => isAutomatic || it.cause || it.after || isManualHold(it))
     .map(hold =>
       draft('paused', {
@@ -87,7 +88,7 @@ export const checkPolicyWait: Check = ({ policyWait }, now) => {
       freight,
       since,
       cause: { message: obstacle.message },
-      // The cause of an objection has its own notification.
+      // Do not alert the owners about an objection, because its cause has its own notification.
       ...(obstacle.kind !== 'objection' && (now < dueAt ? { dueAt } : overdue)),
     }),
   ];

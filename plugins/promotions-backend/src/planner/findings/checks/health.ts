@@ -63,7 +63,8 @@ export const checkHealth: Check = (facts, now) => {
       const loss = relateToRelease(facts, condition, since);
       return findingOf(facts, loss, affected, now) ?? [];
     });
-  // The problem outlasts its condition's `False`, because `Unknown` is no recovery.
+  // A release keeps its problem when the condition changes from `False` to `Unknown`,
+  // which is no recovery. Add the problem's finding if no condition has produced it.
   const isShown = all.some(
     it => it.kind === (affected && kindDuring(affected)),
   );
@@ -165,7 +166,10 @@ function delayOf(facts: StageFacts, loss: Loss): number | undefined {
     : findAlertDelay(facts);
 }
 
-/** A probe's result expires only while no backend runs. */
+/**
+ * Whether an unknown status needs no alert of its own. That includes the expired
+ * result of a probe, which occurs only if no backend was running.
+ */
 function isExpected({ reason = '', source, diagnosis }: Condition): boolean {
   return (
     diagnosis?.outage !== undefined ||
@@ -175,13 +179,17 @@ function isExpected({ reason = '', source, diagnosis }: Condition): boolean {
   );
 }
 
-/** Every rollout has pods that are not ready. It stalls if that lasts. */
+/**
+ * Whether the loss of health is a normal part of a rollout, which always has pods
+ * that are not ready. If that lasts too long, the release is reported as stalled.
+ */
 function isPartOfRollout(facts: StageFacts, loss: Loss): boolean {
   const { condition, health, release, isRollingOut } = loss;
   if (!isRollingOut || health === 'unhealthy') {
     return false;
   }
-  // A release that waits for a person or a time never stalls.
+  // A release that waits for a person or a time is never reported as stalled, so
+  // it must not hide pods that are not ready.
   const isMoving =
     !stallOf(release?.problem) && facts.waitingSteps.length === 0;
   return (
@@ -250,7 +258,7 @@ function causeOf(facts: StageFacts, condition: Condition): Draft['cause'] {
   const named = causeInTarget(facts, target, text);
   const isNew = status !== 'False' && !condition.healthyUntil;
   return {
-    // The finding of the outage has its message.
+    // During an outage, omit the message, because the outage's own finding shows it.
     ...(!system && {
       ...named,
       message: isNew
@@ -262,7 +270,10 @@ function causeOf(facts: StageFacts, condition: Condition): Draft['cause'] {
   };
 }
 
-/** A release waits for its health checks, so only one that was added later is missing. */
+/**
+ * Reports a health check that nothing reports. A release waits for its health
+ * checks, so this happens only if the check was added after the release.
+ */
 function unreported(facts: StageFacts): Draft[] {
   const { healthy, health, current, runs } = facts;
   const type = healthy.find(name => !health.some(it => it.type === name));

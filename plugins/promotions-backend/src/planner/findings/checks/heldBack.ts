@@ -86,7 +86,10 @@ function isBuiltAfter(freight: FreightWithStatus, other: FreightWithStatus) {
   return compareInstants(freightMadeAt(freight), since) > 0;
 }
 
-/** A version that no policy promotes is in the way only where it is current. */
+/**
+ * Lists the origin's highest versions. Omits those that no policy would promote, such as
+ * rejected ones, unless they are current in the stage: only then can they block others.
+ */
 function listHighest(facts: StageFacts, origin: string): FreightWithStatus[] {
   const all = newestByOrigin(facts.freight as FreightWithStatus[]).get(origin);
   return (all ?? [])

@@ -69,7 +69,8 @@ export const checkDrift: Check = facts => {
   const transition = facts.conditions.find(
     ({ type, status }) => type === 'Drifted' && status === 'True',
   );
-  // Pods that are still starting may yet be reported, as a version to roll back to.
+  // Delay the notification while the changed pods are still starting. The target may
+  // yet report their version, which can then be offered as a version to roll back to.
   const isSettled =
     driftedTargets({ ...facts, conditions: [] }).length > 0 ||
     listFailingEdits(facts.health).some(it =>

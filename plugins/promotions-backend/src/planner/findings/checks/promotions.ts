@@ -40,7 +40,8 @@ export const checkEndedPromotions: Check = facts => {
     lastInterrupted && !isUndone(facts, lastInterrupted)
       ? lastInterrupted
       : undefined;
-  // A retry that fails early leaves what the first attempt has changed.
+  // If a retry fails before it changes anything, the changes of the first attempt
+  // remain. Report only the retry, but as having failed partway.
   const isRepeated =
     interrupted && lastAttempt && hasSameFreight(interrupted, lastAttempt);
   return [lastAttempt, isRepeated ? undefined : interrupted]
@@ -51,7 +52,8 @@ export const checkEndedPromotions: Check = facts => {
         Boolean(isRepeated && isUnresolved(facts, interrupted));
       const kind = kindOf(facts, promotion, isPartway);
       const isSettled = kind === 'aborted' || supersededBy(promotion);
-      // The problem that a rollback or an objection was to end is still there.
+      // After a failed rollback, or a promotion that the engine aborted for an
+      // objection, the original problem remains, so the owners must act.
       const isOpen =
         (isRollbackPromotion(promotion) && promotion.phase !== 'Aborted') ||
         promotion.abortRequestedBy === ENGINE_ACTOR;
@@ -208,7 +210,8 @@ function hasReachedNoTarget(
   return (
     desired.some(state => freight.every(id => state.freight.includes(id))) &&
     targets.length > 0 &&
-    // Such a target has applied the version, but cannot report it.
+    // If the failing workload may be another component's, the target has applied
+    // the version, but cannot report a success.
     !facts.health.some(({ diagnosis }) => diagnosis?.shared) &&
     targets.every(
       ({ state }) =>

@@ -30,7 +30,7 @@ export const checkAutoRollback: Check = facts => {
       freight: members.flatMap(({ freight }) => freight ?? []),
       since: observedAt,
       cause: { message },
-      // Its advice can be to retry the promotion that has failed.
+      // Name the failed promotion, because the advice for a refused rollback can be to retry it.
       ...(status === 'False' && { promotionId: facts.lastInterrupted?.id }),
     });
   });
@@ -50,7 +50,8 @@ export const checkRolledBack: Check = facts => {
   ) {
     return [];
   }
-  // A user knows of their own rollback, and of one after which they resumed.
+  // Only an automatic rollback needs attention, and only until a user resumes
+  // automation. Users already know of a rollback that they requested.
   const isOpen =
     last.rollbackOf !== undefined &&
     conditions.some(it => isPresentRollback(it) && it.status === 'True');

@@ -87,7 +87,7 @@ export function atRest(facts: StageFacts): Draft {
     run?.state === 'Succeeded' ? listUnreachedTargets(serving) : [];
   const notes = [
     unreached.length > 0 && describeUnreached(unreached),
-    // The agreement of an idle stage has a note of its own.
+    // Skip the message for an idle stage, because `describeServing` already says "scaled to zero".
     missing &&
       (missing.gap !== 'idle' || missing.isStarting) &&
       missing.message.replace(/\.$/, ''),

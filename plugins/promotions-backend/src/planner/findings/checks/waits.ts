@@ -39,7 +39,10 @@ export const checkStalls: Check = facts =>
       : [];
   });
 
-/** No step can close a pull request once its promotion has ended. */
+/**
+ * Reports a pull request that is still open although its version has an objection.
+ * A user must close it, because no step can once its promotion has ended.
+ */
 export const checkUnwantedMerges: Check = facts =>
   listReleases(facts)
     .filter(({ run }) => run)
@@ -65,7 +68,8 @@ export const checkPullRequests: Check = facts =>
     ) {
       return [];
     }
-    // After the block has ended, it is a draft until the step has run again.
+    // After a block has ended, the pull request stays a draft until the step runs
+    // again. Until then, use the message of its `Blocked` condition.
     const block =
       facts.promotion?.progress?.mergeBlockers
         ?.map(it => it.message)

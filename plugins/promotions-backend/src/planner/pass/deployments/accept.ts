@@ -87,7 +87,10 @@ export function acceptDeployment(options: {
       };
 }
 
-/** Pods that start or end within one deployment are no new deployment. */
+/**
+ * Whether the event differs from the stored state only in `imageMatch`. That happens
+ * when pods start or terminate within one deployment, and is not a new deployment.
+ */
 export function onlyImagesDiffer(
   state: TargetState,
   event: IncomingDeployment,
@@ -95,7 +98,7 @@ export function onlyImagesDiffer(
   const keys = ['stage', 'target', 'revision', 'phase'] as const;
   return (
     state.imageMatch !== event.imageMatch &&
-    // The same image is news if it has stayed despite a release.
+    // If another version is expected now, the image has stayed despite a release, which is news.
     [undefined, state.expected].includes(event.expected) &&
     keys.every(key => state[key] === event[key])
   );

@@ -125,9 +125,8 @@ export function deploymentChanges(options: {
 }
 
 /**
- * The timeline kind of a report. A stage without a version has none to drift
- * from, although the released field `drift` is set for whatever was not promoted.
- * Neither has an external stage.
+ * The timeline kind of a report. `drift` is set for any revision that was not promoted, but a
+ * stage without a current version has nothing to drift from, and neither has an external stage.
  */
 export function reportKind(
   snapshot: PipelineSnapshot,

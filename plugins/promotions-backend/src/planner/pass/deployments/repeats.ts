@@ -28,7 +28,8 @@ export function isRepeat(
     (stored.freight ?? stored.value) !== undefined &&
     commitOf(revision) !== undefined &&
     hasSameStatus(stored, next) &&
-    // For the same commit, it is another attempt that has failed.
+    // A failure is a repeat only with the same message at a new commit. At the
+    // same commit, it means that another attempt has failed.
     (next.phase === 'Succeeded' ||
       (next.message === stored.message && next.revision !== stored.revision)) &&
     !promotions.some(it => it.stage === stage && it.phase === 'Running') &&

@@ -240,7 +240,8 @@ function withExpectedVersion(
   const index = snapshotIndex(snapshot);
   const origin = index.freight(freight)?.origin;
   const isFinal = phase === 'Succeeded' && (drift || freight !== '');
-  // A rollback can still be abandoned after a person has preempted it.
+  // The target has also left its version if a person has deployed the version of
+  // an unfinished rollback by hand, because that rollback can still be abandoned.
   const hasLeft =
     drift || index.inFlight(stage.name, freight).some(isRollbackPromotion);
   const expected = [

@@ -164,7 +164,7 @@ function byPromotion(
     return undefined;
   }
   const matched = published.filter((_, index) => scores[index] === best);
-  // Revisions with the same prefix can differ.
+  // Unless the match is exact, an abbreviated revision can match several different ones.
   const isOne =
     best === 2 || new Set(matched.map(item => item.revision)).size < 2;
   return isOne
@@ -237,8 +237,9 @@ function byArtifact(
 }
 
 /**
- * Whether a version that a report has created shares only the tag `latest` with the
- * revision. No registry will add its digest, so it must not stand for every later build.
+ * Whether the revision is another build of `latest` than the version that a
+ * sender's report created. No registry adds a digest to such a version, so a
+ * match by tag alone would identify every later build as that version.
  */
 function isOtherBuild(freight: FreightWithStatus, revision: string): boolean {
   return (

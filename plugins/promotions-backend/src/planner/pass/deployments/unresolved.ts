@@ -6,7 +6,10 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/internal';
 import { TargetState } from '@promotions/backstage-plugin-promotions-common';
 
-/** Until then, an earlier commit may be readable sooner than the latest one. */
+/**
+ * Age after which an unresolved report is dropped if a newer one has succeeded. Until
+ * then it is retried, because its commit may become readable sooner than the latest one.
+ */
 const MAX_OVERTAKEN_MS = 10 * 60_000;
 
 /**
@@ -42,7 +45,8 @@ export function isSuperseded(
   }
   const report = { ...event, drift: false };
   const origins = mainOrigins(stage.freight);
-  // Otherwise, an outage would leave a report to retry for each commit and target.
+  // Drop an old report that a newer success has overtaken. Otherwise, an outage
+  // would leave a report to retry for each commit and target.
   const isOvertaken =
     ageMs > MAX_OVERTAKEN_MS &&
     origins.length === 1 &&

@@ -57,7 +57,7 @@ export function withArrival<S extends PipelineSnapshot>(
     it => it.stage === stage.name && it.origin === origin,
   );
   const states = targetStatesOf(stage, snapshot.targets);
-  // When a stage is handed back, its last promotion may not have arrived yet.
+  // If the stage has just been made external, its last promotion may not have arrived yet.
   const isAwaited =
     snapshotIndex(snapshot)
       .promotions(stage.name)
@@ -179,7 +179,8 @@ function withRelease<S extends PipelineSnapshot>(
       })
     : snapshot;
   const marked = withReleaseRecords(departed, stage, entered, target);
-  // A missing approval is only recorded, because every release would lack it.
+  // A missing approval is recorded, but does not make the release restricted,
+  // because every external release would lack it.
   const isRestricted = unmet.some(({ kind }) => kind !== 'approval');
   return appendTimeline(moveFreight(marked, { entered: [entered] }), {
     at: now.toISOString(),

@@ -65,9 +65,9 @@ function withoutExpectation<Report extends TargetReport>(
 }
 
 /**
- * Gives the current freight the conditions of the stage's objects as its health
- * checks. That ends those of an earlier promotion, which expect its revision. After
- * a takeover, the objects stay watched until a promotion registers its own checks.
+ * Sets the health checks of the current freight to those that watch the external stage's
+ * objects. They replace the checks of an earlier promotion, which expect that promotion's
+ * revision. If the stage stops being external, they stay until a promotion registers its own.
  */
 export function withStageChecks<S extends PipelineSnapshot>(
   snapshot: S,

@@ -52,7 +52,7 @@ function findGraceStart(
   const failedAt = toMillis(findUnhealthySince(condition)!);
   const isNew = failedAt > toMillis(promotion?.startedAt ?? run!.startedAt);
   const isWatched = (name: string) => (target ?? name) === name;
-  // Such a check fails until the version arrives.
+  // A check that refers to the freight is expected to fail until the version arrives.
   const checksVersion = stage.conditions.some(
     it =>
       it.type === type && it.target === target && refersToFreight(it.config),

@@ -143,7 +143,10 @@ function findObstacle(
     : undefined;
 }
 
-/** The bad version keeps running while a rollback waits for another system. */
+/**
+ * Shortens the deadline of a rollback that waits for another system, because the
+ * bad version keeps running in the meantime.
+ */
 function deadlineOf(release: TrackedRelease, ofStage: number): number {
   return release.isRollback && release.obstacle
     ? Math.min(ofStage, BLOCKED_ROLLBACK_DEADLINE_MS)

@@ -43,7 +43,8 @@ export function reusableSteps(
     // Its condition reads earlier results, so it would be true again.
     return { steps: [] };
   }
-  // A rebuilt directory has the same files, so it would fail the same way.
+  // If a local step has failed, the working directory may be the cause. Rebuilding it from the
+  // reused steps would give the same files and the same failure, so those steps run again.
   const mayBeCausedByFiles =
     failed !== undefined &&
     (isLocal(ended, failed) ||
@@ -71,7 +72,7 @@ export function reusableSteps(
     steps = withoutPreparation(ended, steps, needsFreshFiles);
   } while (steps.length < previousLength);
   if (job.length > 0 && !reason) {
-    // Other jobs that started in between may still be running.
+    // Reuse the steps that started other jobs in between, because those jobs may still be running.
     const others = before.filter(
       step =>
         step.index > job[0].index &&
@@ -84,7 +85,7 @@ export function reusableSteps(
     reason = 'DeploymentFailed';
   }
   return {
-    // An approval was given to one promotion and one requester.
+    // Never reuse an approval: it was given for one promotion and one requester.
     steps: steps.filter(({ uses }) => uses !== 'wait-for-approval'),
     reason,
   };
@@ -103,7 +104,7 @@ function withoutPreparation(
     if (step.state !== 'Succeeded' || step.uses === 'wait-for-approval') {
       end = isLast ? position : end;
     } else if (step.uses === 'wait-for-condition') {
-      // It guards an effect that is still to come, and may no longer hold.
+      // Check the condition again: it guards a step that has yet to run, and may no longer hold.
       end = position;
     } else if (!isLocal(ended, step)) {
       break;

@@ -47,7 +47,7 @@ export function listCases(
   const triggers = listRollbackTriggers(setting, stage);
   const facts = stageFacts(snapshot, stage);
   const failures = listFailures(facts);
-  // A new attempt gets its chance first.
+  // Do not roll back while a retry is in progress, because it may still succeed.
   if (failures.some(({ state }) => state === 'retrying')) {
     return [];
   }
@@ -110,9 +110,9 @@ function describeFailure(
 }
 
 /**
- * A policy needs a condition, because a target may never report its recovery.
- * A version that has not been healthy yet may be starting, and so has until the
- * progress deadline.
+ * Returns the evidence and grace period of a health failure. A policy acts only on a failing
+ * condition, and not on a target's report, because a target may never report its recovery. A
+ * version that has not been healthy yet may be starting, and so has until the progress deadline.
  */
 function timeHealthFailure(
   facts: StageFacts,

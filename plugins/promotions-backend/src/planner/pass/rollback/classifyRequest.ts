@@ -27,7 +27,8 @@ export function classifyRequest(
   const promotion = snapshot.promotions.find(
     it => it.stage === name && it.phase === 'Running',
   );
-  // Only a requested rollback replaces it, so other requests skip this search.
+  // Only a requested rollback replaces a promotion that failed after landing, so
+  // other requests skip this search.
   const [failedAfterLanding] =
     goal.kind === 'rollBack' ? findUnfinished(snapshot, stage) : [];
   // After the database was restored from a backup, git can have the commit of a

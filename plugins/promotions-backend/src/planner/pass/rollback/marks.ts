@@ -51,7 +51,8 @@ export function settleMarks<S extends PipelineSnapshot>(
       return before;
     }
     if (!isRollbackPromotion(stored)) {
-      // A return that marks nothing has still paused automation.
+      // Promoting an older version without marking the newer one also pauses
+      // automation. Lift that pause if the request is withdrawn before it starts.
       const isWithdrawn =
         finishedAt === at && !stored.startedAt && endedByChoice(before, stored);
       return stored.rollback && isWithdrawn
@@ -127,8 +128,8 @@ function hasLeftFailing(
 }
 
 function endedByChoice({ conditions }: PipelineSnapshot, promotion: Promotion) {
-  // The engine cancels a policy's rollback after a recovery, but never
-  // withdraws a user's judgment.
+  // A user's rollback that the engine has aborted was not called off by choice, so the user's
+  // mark stays. A policy's rollback that the engine cancels after a recovery does count.
   const isOverruled =
     promotion.abortRequestedBy === ENGINE_ACTOR && !promotion.rollbackOf;
   return promotion.phase === 'Aborted'
@@ -227,7 +228,8 @@ function liftPause<S extends PipelineSnapshot>(
 ): S {
   const { createdAt, startedAt, request, freight, rollbackOf } = promotion;
   const records = readStageRecords(snapshot, stage);
-  // The pause may have replaced that of an earlier return to an older version.
+  // This promotion's pause may have replaced the pause of another return to an older
+  // version. Lift it only if no such return is the latest release or is still in progress.
   const isOwn = (origin: string) =>
     hasOrigin(snapshot, freight, origin) &&
     !findLatestRelease(records, origin)?.promotion?.rollback &&

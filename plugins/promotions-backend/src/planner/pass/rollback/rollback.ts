@@ -177,7 +177,8 @@ function planCase(each: Case, changes: PassChanges) {
   const back = chooseRollbackTarget(context, stage, incident, actor);
   const { message } = incident.evidence;
   if ('waitsFor' in back) {
-    // A refusal stands until git has answered, so that it is notified only once.
+    // Keep an earlier refusal while waiting for git. Otherwise, the status would
+    // alternate, and the refusal would be notified again.
     const isRefused = incident.entries.some(
       it =>
         rollbackStatus(context.snapshot, stage, it)?.reason === 'NotPossible',
@@ -291,7 +292,7 @@ function rollBack(
     message,
     data: { policy: policy.policy, rollbackOf, evidence, decision },
   });
-  // The condition outlasts the rollback.
+  // The condition stays after the rollback has ended, so its message has no tense.
   const status = `Automatic rollback of ${stage.name} from ${bad} to ${good}. ${evidence.message}`;
   setStatus(each, 'Promoted', status, changes);
 }

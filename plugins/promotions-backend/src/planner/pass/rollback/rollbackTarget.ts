@@ -56,8 +56,8 @@ interface Refusal {
 }
 
 /**
- * Whether an automatic rollback replaces a request, because that would not
- * start by itself. A policy does not replace its own, which would never end.
+ * Whether an automatic rollback replaces a pending request, because the request would not
+ * start by itself. A policy never replaces its own rollback, which would repeat forever.
  */
 export function yieldsToPolicy(promotion: Promotion): boolean {
   const { phase, rollbackOf } = promotion;

@@ -47,7 +47,7 @@ export function suggestRollback(options: {
   const rejected = (decision ? memberDecisions(decision) : [])
     .filter(({ requirements }) => requirements.filter(isOpen).some(isRejection))
     .map(({ freight }) => freight)
-    // A way back to the current freight has no alternative.
+    // Do not look for an alternative if the way back leads to the current freight.
     .filter(
       id =>
         !snapshot.current.some(

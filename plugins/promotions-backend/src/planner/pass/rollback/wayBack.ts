@@ -74,7 +74,10 @@ function repeatUnfinished({ snapshot, stage, now, actor }: Options) {
     : undefined;
 }
 
-/** After a rollback, only a named version takes an origin further back for a day. */
+/**
+ * Explains why no further rollback is offered. For a day after a rollback, a user
+ * must name a version to take the same origin further back.
+ */
 function describeRecentRollback(
   { snapshot, stage, now }: Options,
   further: Decision | undefined,
@@ -131,7 +134,8 @@ function findReturnTime(
   if (isByHand(mark)) {
     return mark.at <= entry.since ? mark.at : undefined;
   }
-  // After a failed promotion, a rollback restores the entry without renewing it.
+  // A rollback of a failed promotion returns to the freight that is still current,
+  // so `entry.since` does not change. Use the time at which the rollback finished.
   const restoredAt = promotions.find(
     ({ id, phase, freight }) =>
       id === mark.promotionId &&

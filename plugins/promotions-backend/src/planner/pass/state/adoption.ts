@@ -50,7 +50,7 @@ export function withAdoption<S extends PipelineSnapshot>(
   const before = snapshot.current.find(
     it => it.stage === stage && it.origin === origin,
   );
-  // Authors choose the dates of commits, so the stays earn no soak time.
+  // Date the stays to now, because authors can set any commit date and so could earn soak time.
   const timeOf = (n: number) =>
     new Date(now.getTime() - releases.length + n).toISOString();
   const rolledBack: string[] = [];

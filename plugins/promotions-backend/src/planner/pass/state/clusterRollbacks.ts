@@ -66,10 +66,11 @@ function withRollback<S extends PipelineSnapshot>(
   if (
     (mark && !mark.ineffective && !hasReturned(freight.status, stage.name)) ||
     compareInstants(at, since) <= 0 ||
-    // Flux undoes a failed deployment by itself. Argo CD, which lists images, does not.
+    // Flux undoes a failed deployment by itself, so that is no rollback by a user.
+    // Argo CD does not, and its reports are recognized by having `imageMatch`.
     (index.newestRun(stage.name, id)?.deploy === 'Failed' &&
       !report.imageMatch) ||
-    // The target only follows a commit.
+    // The version was changed in git, and the target has only applied that commit.
     isReplacedOutside(snapshot, { stage: stage.name, freight: id }) ||
     isOverridden(report) ||
     assessMove(snapshot, stage, freight, running) !== 'back'

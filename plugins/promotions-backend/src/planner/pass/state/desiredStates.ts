@@ -85,7 +85,7 @@ export function withDesiredState<S extends PipelineSnapshot>(
           replaced,
           ...(ineffective && { ineffective: true }),
           paused: pausesAutomation(next, stage),
-          // One commit can change many targets.
+          // One commit can change many targets. Set if it was already recorded for this stage.
           repeated: snapshot.desiredStates.some(
             it =>
               it.stage === stage.name && it.change?.commit === commit.commit,
@@ -109,7 +109,10 @@ export function withDesiredState<S extends PipelineSnapshot>(
   return withTakenOut(next, stage, { ...state, change }, at);
 }
 
-/** In an external stage, a commit is no outside change. It waits for its version to arrive. */
+/**
+ * Records the commits of an external stage as undeployed. They are not outside
+ * changes there, and are stored until a target reports their version.
+ */
 function withUndeployed<S extends PipelineSnapshot>(
   snapshot: S,
   state: StoredDesiredState,
@@ -148,7 +151,8 @@ function withTakenOut<S extends PipelineSnapshot>(
       const arrived = ineffective
         ? { freight: [], value: ineffective.tag }
         : state;
-      // A whole file takes a version out only if it has earlier contents.
+      // If the version fields are hashes of whole files, a change takes a version
+      // out only if it restores earlier contents.
       const isEarlierFile =
         state.fields.every(isFileHash) &&
         !heldOrder(snapshot, stage, state, freight);
