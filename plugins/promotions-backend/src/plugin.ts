@@ -51,7 +51,8 @@ export const promotionsPlugin = createBackendPlugin({
         const watching = createWatching(core);
         const documents = createDocuments({ ...core, ...watching });
         parts = { ...core, ...workers, ...watching, ...documents };
-        // The change log of an upgrade builds on the recorded rules.
+        // Record the configured rules first, because `upgradeStoredData` fills the
+        // change log from them.
         await core.store.recordConfiguration(
           { ...core.config, ...documents.templates.configured },
           core.now(),

@@ -15,7 +15,7 @@ const HEARTBEAT_INTERVAL_MS = 3_000;
 const CHECK_INTERVAL_MS = 10_000;
 /** How long the scheduler may take to release a finished job. */
 const RELEASE_DELAY_MS = 3_000;
-/** Prefix of a run's last heartbeat. With a UUID, it fills the column. */
+/** Prefix of a run's last heartbeat. With the UUID, it must fit the 40 characters of `beat`. */
 const ENDED = 'end:';
 
 interface Job extends SchedulerServiceTaskInvocationDefinition {
@@ -137,7 +137,8 @@ export class SharedJobs {
     const { store, checkIntervalMs = CHECK_INTERVAL_MS } = this.options;
     const checkedAt = performance.now();
     const beats = await store.listRunningJobs().catch(error => {
-      // Heartbeats could not be written either, so restart the timeout.
+      // If the database is unreachable, running jobs could not write their heartbeats
+      // either. Restart the timeouts, so that those jobs do not appear abandoned.
       for (const seen of this.#seen.values()) {
         seen.since = undefined;
       }

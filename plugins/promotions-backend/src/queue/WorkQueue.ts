@@ -39,7 +39,10 @@ export interface WorkQueue {
   schedule(at: string): void;
   /** Scans for due work immediately. */
   scanNow(): void;
-  /** Whether a connected replica would start a train's members out of turn. */
+  /**
+   * Whether a connected replica lacks support for trains, and so would start a
+   * train's members out of order.
+   */
   hasReplicaWithoutTrains(): Promise<boolean>;
   start(options: { due: DueWork; handlers: WorkHandlers }): void;
   /**

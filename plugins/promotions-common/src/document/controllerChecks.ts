@@ -57,9 +57,9 @@ export function declaredChecks(
 }
 
 /**
- * Lists the checks that the document names and no promotion has registered, while a
- * target lacks one: before the first promotion, and after one that skipped the
- * target's step. A step that waits for that target's report depends on it.
+ * Lists the health checks to run although no promotion has registered them, as long as a
+ * target has none: before the first promotion, and after one that skipped the target's sync
+ * step. Without them, a step that waits for that target's report would get none.
  *
  * @param registered - the health checks of the stage's current freight
  */

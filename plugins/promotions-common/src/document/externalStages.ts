@@ -23,7 +23,10 @@ const OBJECT_KEYS = [
   'revisionFrom',
 ];
 
-/** Helm's own scaffold has the tag here. If a chart does not, the condition lists the choices. */
+/**
+ * Where `helm create` puts the image tag. If a chart has no such value, the
+ * condition lists the values to choose from.
+ */
 const DEFAULT_TAG_VALUE = 'values.image.tag';
 
 /** The keys of a HelmRelease that the `flux` condition can report. */
@@ -110,8 +113,9 @@ export function checkExternalFiles(promotion: Cursor, report: Report) {
 }
 
 /**
- * Checks `argocd` or `flux` against the step that a takeover would run, because
- * the conditions omit unknown keys, such as a misspelled `namespace`.
+ * Validates the `argocd` or `flux` key of an external stage against the schema of the sync
+ * step that would run if Promotions deployed the stage. The generated conditions drop
+ * unknown keys, so they would not reveal a typo such as a misspelled `namespace`.
  */
 export function checkExternalObject(
   stage: Cursor,

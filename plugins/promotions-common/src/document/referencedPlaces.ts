@@ -79,8 +79,9 @@ export function placesNamed(
     }
   };
   /**
-   * A variable is substituted elsewhere, so only its use as a URL is
-   * recognized.
+   * Collects the strings of `vars` or bundle parameters as possible URLs, and their
+   * secrets. The key in which a variable is used is unknown here, so it cannot be
+   * recognized as a path or a branch.
    */
   const addVariables = (value: unknown) => {
     stringsIn(value).forEach(({ text }) => addresses.add(text));

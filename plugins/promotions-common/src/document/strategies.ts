@@ -42,7 +42,8 @@ function changeSteps(promotion: PromotionDocument): StepDocument[] {
 
 /** The step also registers the health check that reports the deployment. */
 function syncSteps({ argocd, flux }: PromotionDocument): StepDocument[] {
-  // Only an external stage needs `revisionFrom`. It may stay for a later hand-back.
+  // Drop `revisionFrom`, which only an external stage uses. A document may keep
+  // it, so that the stage can be made external again later.
   const {
     timeout,
     revisionFrom: _,

@@ -3,8 +3,8 @@ import { NUMBER_STRING, BOOLEAN_STRING } from './meaning/coerce';
 export type JsonSchema = Record<string, unknown>;
 
 /**
- * Deduplicates list item schemas into `$defs`, since an item can also replace
- * its list.
+ * Stores the schemas of list items in `$defs`. A single item is accepted in
+ * place of a list, so each item schema would otherwise appear twice.
  */
 export class ItemDefinitions {
   constructor(

@@ -14,8 +14,9 @@ export interface TemplateScope {
 type Render = (template: string, variables: Record<string, unknown>) => string;
 
 /**
- * Recognizes the values of expressions that the document's author wrote. Any
- * value that equals such a text is harmless, wherever it came from.
+ * Recognizes expression results that are text written by the document's author, whose
+ * markup need not be escaped. Matching by value is enough: a value that equals such a text
+ * is harmless, wherever it came from.
  */
 export class AuthoredText {
   /** Markup by rendered value. */

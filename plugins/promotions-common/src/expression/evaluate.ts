@@ -90,9 +90,10 @@ export function evaluateExpression(
 /**
  * Creates an evaluator whose expressions share one context and one work limit.
  *
- * Expressions see a `LongNumber` of the context as text. One that they only
- * select is a `LongNumber` in the result too. CEL has no type for it, so a second
- * evaluation with marked text finds these, and cannot change any value.
+ * CEL has no type for a `LongNumber`, so expressions see it as text. If an expression
+ * returns it unchanged, the result has a `LongNumber` again. To find these, the expression
+ * is evaluated a second time with the texts marked. That evaluation only restores types,
+ * and changes no value.
  */
 export function evaluator(
   context: Record<string, unknown>,

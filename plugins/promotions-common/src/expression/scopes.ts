@@ -25,7 +25,8 @@ export const gateScope: ExpressionScope = {
     'conditions',
     'upstream',
   ],
-  // A check's result is stored per freight, regardless of the rest of its set.
+  // Forbid the fields of `freight.origins`: a check's result is stored per
+  // freight, so it must not depend on the other members of a set.
   members: { [ORIGINS]: [] },
 };
 

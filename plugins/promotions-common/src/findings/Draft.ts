@@ -38,7 +38,7 @@ export function draft(
     cause: {},
     ...fields,
     needs,
-    // Orange means that a person is needed.
+    // A warning is shown in orange, which is reserved for findings that need a person.
     tone: tone === 'warning' && needs === 'nobody' ? 'waiting' : tone,
   };
 }

@@ -65,7 +65,7 @@ export function adviceFor(
   return stuck ? replaceWaiting(advice, stuck) : advice;
 }
 
-/** Adds the failed check of the rollback to the action. */
+/** Adds to a rollback action the reason why it may not help, if the assessment has found one. */
 function withDoubt(action: Advice, finding: Draft, facts: StageFacts): Advice {
   const assessed =
     ['rollBack', 'chooseVersion'].includes(action.kind) &&
@@ -82,7 +82,11 @@ function withDoubt(action: Advice, finding: Draft, facts: StageFacts): Advice {
   return { ...action, values: { ...action.values, doubt } };
 }
 
-/** Automation is paused after a restore, when the database may be behind the stage. */
+/**
+ * Whether the finding may result from a database restore, which can leave the database
+ * behind the stage. Paused automation is the hint, because operators pause it for a
+ * restore.
+ */
 function mayFollowRestore(finding: Draft, facts: StageFacts): boolean {
   const { abortRequestedBy, createdAt = '' } = facts.lastInterrupted ?? {};
   const wasEndedByPause =
@@ -106,7 +110,11 @@ function endsWithRelease({ kind }: Draft): boolean {
   );
 }
 
-/** A release does not undo another change, and cannot help any more once it has arrived. */
+/**
+ * Whether the problem will remain after the open releases: another change may have caused
+ * it, which a release does not undo, or it predates releases that have arrived without
+ * fixing it.
+ */
 function outlastsRelease(finding: Draft, facts: StageFacts): boolean {
   const { failure, nothingElse } = assessFinding(finding, facts) ?? {};
   const hasArrived = (it: Release) =>
@@ -124,7 +132,8 @@ function remedyFor(problem: Draft, facts: StageFacts, all: Draft[]) {
       ? it.subject.runId !== problem.runId &&
         it.run.deploy === 'Progressing' &&
         isAfter(it, problem) &&
-        // A stuck release is no remedy. A stuck rollback keeps its own advice, which offers no further one.
+        // A stuck release will not end the problem. A stuck rollback still counts, so
+        // that its own advice applies, which does not suggest a second rollback.
         (it.isRollback || !adviseStuckWorkload(problem, facts))
       : isOnItsWay(it, problem, facts),
   );
@@ -152,16 +161,20 @@ function isAfter({ since }: Release, problem: Draft): boolean {
   return compareInstants(since, problem.since ?? since) >= 0;
 }
 
-/** A pull request can stay open for days, so a red stage waits only for a way back. */
+/**
+ * Whether this promotion will soon end the problem. An unmerged release does not count for
+ * an unhealthy stage, because it may wait for days. A rollback, or a promotion of a version
+ * that the stage already has, does count.
+ */
 function isOnItsWay(promotion: Release, problem: Draft, facts: StageFacts) {
   if (promotion.promotion?.abortRequestedBy !== undefined) {
     return false;
   }
-  // A commit has brought its version already, which has not helped.
+  // Another commit has already deployed this promotion's version, and the stage is still down.
   if (isInGroup(problem, 'down') && isOvertaken(promotion, facts)) {
     return false;
   }
-  // The change itself stops an automatic promotion.
+  // An outside change stops automatic promotions, so such a promotion will not overwrite it.
   if (
     isInGroup(problem, 'commit') &&
     promotion.promotion?.trigger === 'policy' &&

@@ -116,7 +116,8 @@ export const ADVISERS: Record<AdviserName, Adviser> = {
     findMissingRules(facts)
       ? ['restoreStage', 'abort']
       : [needs === 'nobody' ? 'wait' : 'waitForPerson'],
-  // Another user's request can make the approval attainable.
+  // A requester usually cannot approve their own request. If too few approvers remain for a
+  // rollback, another user can request it instead, so also offer Roll back.
   override: (finding, facts) => [
     'override',
     facts.permissions?.override !== false && 'decline',
@@ -155,7 +156,10 @@ function whileDeploying(_: Draft, facts: StageFacts): Candidates {
   ];
 }
 
-/** The source of a suspended or paused object works, so it needs no fix. */
+/**
+ * Advises fixing the health check, unless the health is unknown only because
+ * the object is suspended or paused. The check itself works in that case.
+ */
 function afterUnknownHealth(
   { cause }: Draft,
   { health }: StageFacts,
@@ -175,7 +179,10 @@ function afterUnknownHealth(
   ];
 }
 
-/** The version in git leads, unless more is known against it than against the promoted one. */
+/**
+ * Advises Keep first, unless the change broke the stage, or its version has an
+ * objection and the promoted version has none.
+ */
 function afterOutsideChange(
   { since = '', freight }: Draft,
   facts: StageFacts,
@@ -183,7 +190,8 @@ function afterOutsideChange(
 ): Candidates {
   const objection = objectionIn(facts, outsideChangeIn(facts)?.freight ?? []);
   const keep = objection?.kind !== 'rejected' && 'keep';
-  // Pods that are being replaced say nothing against the change.
+  // The change broke the stage only if the failure began after it and needs a
+  // person. Pods that are merely being replaced do not count.
   const hasBroken =
     all.some(it => isInGroup(it, 'down') && it.needs !== 'nobody') &&
     facts.health.some(({ downSince = '' }) => downSince > since);
@@ -200,7 +208,8 @@ function afterDrift(
   if (driftedTargets(facts).length === 0) {
     return ['promote', 'checkTargets'];
   }
-  // After a rollback in the cluster, the next sync would bring the version back.
+  // If the version was rolled back directly in the cluster, advise a rollback in
+  // git too. Otherwise the next sync would deploy the version again.
   const isRolledBack =
     objectionIn(facts, freight)?.kind === 'rolledBackHere' ||
     driftedTargets(facts).some(
@@ -208,7 +217,8 @@ function afterDrift(
         report.expected && report.freight === facts.rollback?.freight,
     );
   const hasNeverRun = facts.runs.some(({ deploy }) => deploy === 'Progressing');
-  // Restoring would undo an attempt to end an outage of the promoted version.
+  // If the promoted version had an outage that ended around the time of the drift, the
+  // drift probably was the fix. Advise keeping it, because Restore would undo it.
   const { startedAt = since, endedAt } = facts.lastDowntime ?? {};
   const hasFixed =
     startedAt < since &&
@@ -256,7 +266,8 @@ export function forRequirement(
   if (isPending && !until) {
     return 'waitForStart';
   }
-  // A freeze without an end blocks every version until it is lifted.
+  // A freeze without an end is `Unmet` too, but no version can meet it. The
+  // advice is to wait until it is lifted.
   if (status === 'Unmet' && kind !== 'freeze') {
     return 'meetRequirement';
   }

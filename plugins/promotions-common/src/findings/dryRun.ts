@@ -119,7 +119,11 @@ export function evaluateAction(
     : { ...action, values: { obstacle: describeObstacle(decision, facts) } };
 }
 
-/** A failed rollback is retried all the same, because the stage still needs its way back. */
+/**
+ * Whether the version was rolled back in another stage, which speaks against a retry. False
+ * for the version of a rollback: a failed rollback is retried regardless, because the stage
+ * still needs it.
+ */
 function isRolledBackElsewhere(decision: Decision, facts: StageFacts): boolean {
   const members = memberDecisions(decision);
   const isWayBack = facts.promotions.some(
@@ -143,7 +147,10 @@ function findRetryCommand(ids: string[], facts: StageFacts) {
     .find(it => it.diagnosis?.retryCommand)?.diagnosis?.retryCommand;
 }
 
-/** Only a rollback may replace a newer version that is on its way. */
+/**
+ * Whether the freight is older than that of a running promotion's open pull request. Only a
+ * rollback may replace a newer version, so that promotion must be aborted first.
+ */
 function isBehindPullRequest(ids: string[], facts: StageFacts): boolean {
   const running = findSuperseded(facts, ids);
   const select = (some: string[] = []) =>
@@ -155,7 +162,10 @@ function isBehindPullRequest(ids: string[], facts: StageFacts): boolean {
   );
 }
 
-/** A version that its source no longer has may not start, so the way back leads instead. */
+/**
+ * Replaces the advice to promote a version that was removed at source, because it may fail
+ * to start. Advises Roll back if there is another way back, and otherwise a replacement.
+ */
 function avoidWithdrawn(
   decision: Decision,
   { rollback }: StageFacts,
@@ -174,7 +184,11 @@ function avoidWithdrawn(
     : { kind: 'replaceWithdrawn', freight: [], values };
 }
 
-/** The API accepts a request that only waits, or that asks for an override. */
+/**
+ * Returns the action that removes the reason why the API would refuse the request.
+ * Undefined if the API accepts it, which includes a request that only waits or asks for an
+ * override.
+ */
 function clearRefusal(
   decision: Decision,
   facts: StageFacts,

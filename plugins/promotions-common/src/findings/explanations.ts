@@ -24,11 +24,14 @@ const isSameVersion = (a: Draft, b: Draft) =>
 
 const isAboutPromotion = ({ runId }: Draft) => runId === undefined;
 
-/** A later outage is a new problem. */
+/**
+ * Whether a health problem began no later than a failure. One that began later, or that an
+ * external system causes, is a separate problem and not a detail of that failure.
+ */
 const precedesFailure = (failure: Draft, { since = '', cause }: Draft) =>
   !cause.system && compareInstants(since, failure.since ?? '') <= 0;
 
-/** Another health check can fail for its own reasons. */
+/** Whether `a` names all health checks of `b`. Any other check can fail for its own reasons. */
 const hasSameChecks = (a: Draft, b: Draft) =>
   (b.cause.conditions ?? []).every(it => namesCheck(a, it));
 
@@ -131,7 +134,8 @@ const EXPLANATIONS: Explanation[] = [
   {
     by: ['outage'],
     explains: ['stall'],
-    // A release does not need the origin that its version came from.
+    // An outage that only affects an origin does not explain a stall, because a
+    // release no longer needs the origin of its version.
     when: ({ cause }) => cause.origin === undefined,
   },
   {

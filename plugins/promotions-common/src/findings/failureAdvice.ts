@@ -32,12 +32,16 @@ export function whileDown(finding: Draft, facts: StageFacts): Candidates {
   return [mayPass && wait, ...afterFailure(finding, facts, 'investigate')];
 }
 
-/** A rollback would queue behind a promotion that does more than wait. */
+/**
+ * Advice for a failure while a promotion is running. Offers Roll back only if a rollback
+ * would replace that promotion. Otherwise it would queue behind it, so the advice is Abort.
+ */
 export function duringRollout(finding: Draft, facts: StageFacts): Candidates {
   if (facts.yieldsToRollback) {
     return [...afterFailure(finding, facts, 'investigate'), 'abort'];
   }
-  // Aborting ends neither the outage behind a rollback, nor one that points elsewhere.
+  // Advise Investigate first if the running promotion is a rollback, or if the
+  // failure may have another cause. Aborting would end neither outage.
   const isElsewhere =
     isRollbackPromotion(facts.promotion) ||
     assessFinding(finding, facts)?.nothingElse;
@@ -59,7 +63,8 @@ export function afterFailure(
     return [repeat, 'rollBack'];
   }
   const { failure, betterWayBack, nothingElse, recentRelease } = assessed;
-  // The dry run of the advice names what a refused rollback needs.
+  // Ignore whether the rollback would be refused. `evaluateAction` checks that
+  // later, and names what it needs.
   if (!findDoubt({ ...assessed, possible: undefined })) {
     return [
       facts.rollbackDueAt !== undefined && 'awaitRollback',
@@ -75,7 +80,8 @@ export function afterFailure(
     return [isLater && 'investigate', !isPartway && 'restore', 'rollBack'];
   }
   if (nothingElse?.code === 'deleted') {
-    // Repeating a deployment recreates nothing while the first has not succeeded.
+    // Resources were deleted. A redeployment recreates them only if the first
+    // deployment has succeeded, so advise it only then.
     const { deploy } = facts.runs.find(it => !hasPassed(it.deploy)) ?? {};
     return deploy === 'Failed'
       ? ['promoteAgain', 'rollBack']
@@ -93,7 +99,11 @@ export function afterFailure(
   ];
 }
 
-/** A step can fail for many reasons, so only a target can speak against the version. */
+/**
+ * Advice after a promotion that stopped partway. A step can fail for reasons unrelated to
+ * the version, so Retry comes first, unless a deployment or health check fails or a
+ * rollback is due.
+ */
 export function afterPartialPromotion(
   finding: Draft,
   facts: StageFacts,
@@ -116,12 +126,12 @@ export function afterFailedTasks(
   const phase = rerun === 'verifyAgain' ? 'verification' : 'promotionTasks';
   const runsOther = ({ state }: StageFacts['targets'][number]) =>
     !finding.freight.includes(state?.freight ?? finding.freight[0]);
-  // Tasks wait until a target runs their version.
+  // Tasks wait until a target runs their version, so a rerun would not start.
   if (facts.targets.length > 0 && facts.targets.every(runsOther)) {
     return ['rollBack', 'promoteAgain'];
   }
   const repeat = run?.rerunnable?.includes(phase) ? rerun : 'promoteAgain';
-  // They also wait until the stage is healthy.
+  // Tasks also wait until the stage is healthy, so put the advice for the outage first.
   const [whileUnhealthy] = facts.health.some(({ downSince }) => downSince)
     ? afterFailure(
         { ...finding, kind: 'unhealthy' },

@@ -29,7 +29,10 @@ export function mentionedFreight(stage: NamedInStage): string[] {
   ];
 }
 
-/** Like `setNameIn`, but adds the alias if the stage or `beside` has a namesake. */
+/**
+ * Like `setNameIn`, but adds the alias if other freight that the stage
+ * mentions, or that is in `beside`, has the same version.
+ */
 export function nameInStage(
   stage: NamedInStage,
   freight: readonly Freight[],

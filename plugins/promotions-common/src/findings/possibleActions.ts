@@ -34,7 +34,8 @@ export function possibleAction(
   const inGit = replacementInGit(facts);
   const about = (ids: string[]) =>
     ids.length > 0 ? { kind, freight: ids } : undefined;
-  // An external stage has no way back for the dry run to replace.
+  // `evaluateAction` replaces actions for an external stage, but would never get
+  // these: such a stage has no way back, so they would be dropped below.
   if (
     facts.external &&
     ['rollBack', 'chooseVersion', 'releaseFixOrRepeat'].includes(kind)
@@ -229,7 +230,10 @@ const REPEATS: ActionKind[] = [
   'retry',
 ];
 
-/** Nothing repeats a pending request, or brings back what a rollback is removing. */
+/**
+ * Whether a pending request makes the action pointless: it already asks for the same
+ * freight, or it is a rollback, whose removed version the action could bring back.
+ */
 export function isRequested({ kind, freight }: Advice, { queue }: StageFacts) {
   return (
     REPEATS.includes(kind) &&
@@ -261,7 +265,10 @@ export function wayBack(
     : undefined;
 }
 
-/** An edit of the tag beside a digest leaves the promoted version in place. */
+/**
+ * Returns the outside change in git, unless it has no effect. For example, editing only the
+ * tag next to a pinned digest leaves the promoted version in place.
+ */
 function replacementInGit(stage: InGit) {
   const outside = outsideChangeIn(stage);
   return outside?.change.ineffective ? undefined : outside;

@@ -13,7 +13,10 @@ type Released = {
 
 type Projectable = Pick<Finding, 'kind' | 'runId' | 'needs' | 'detailOf'>;
 
-/** Returns the released values of a finding. A kind of a later version has none. */
+/**
+ * Returns the API's `state`, `status` and `cause` for a finding. An unknown
+ * kind, as from a newer backend, has none.
+ */
 export function released({ kind, runId, needs }: Projectable): Released {
   const { state, status, cause } = getTraits({ kind });
   const row = {
@@ -27,7 +30,8 @@ export function released({ kind, runId, needs }: Projectable): Released {
   if (kind === 'rolledBack' && needs !== 'nobody') {
     return { ...row, state: 'rolledBack' };
   }
-  // A node drain must not fail a script that checks the stage.
+  // Report only `waiting` until the finding needs a person, so that a brief
+  // disruption such as a node drain does not fail a script that checks the stage.
   return (kind === 'notReady' || kind === 'noResponse') && needs === 'nobody'
     ? { cause: 'waiting' }
     : row;
@@ -56,7 +60,8 @@ const STATE_PRECEDENCE: StageStatus[] = [
 export function stageState(
   findings: ReadonlyArray<Projectable & Pick<Finding, 'cause'>>,
 ): [StageStatus, string?] {
-  // The run is about a version that git no longer has.
+  // Ignore findings that an outside change explains. Their run is about a version
+  // that git no longer has.
   const relevant = findings.filter(
     ({ detailOf = '' }) => !isInGroup({ kind: detailOf }, 'commit'),
   );
@@ -66,7 +71,7 @@ export function stageState(
       return [state, finding.cause.message];
     }
   }
-  // Only its health is in doubt.
+  // No finding has a state, so the stage runs its version and only its health is in doubt.
   return ['running', findings[0]?.cause.message];
 }
 

@@ -33,7 +33,7 @@ export function omitRepeats<F extends Finding>(findings: readonly F[]): F[] {
       .flatMap(it => it.actions);
     const { kind, title, cause } = finding;
     const isRepeated =
-      // That advice has the time of the rollback.
+      // The text of `awaitRollback` already states when the rollback is due.
       (kind === 'rollbackDue' &&
         advised.some(it => it.kind === 'awaitRollback')) ||
       earlier.some(it => hasSameCause(it, finding));

@@ -132,8 +132,9 @@ function needsResolving(
 }
 
 /**
- * Another tool can deploy a commit before the origin has found it. The report
- * then resolves to the version before it, which that commit contains.
+ * Whether commit-only freight was created after an external stage's report arrived. Another
+ * tool can deploy a commit before the origin has discovered it. The report then resolves to
+ * the previous version, which that commit contains, and must be resolved again.
  */
 function predatesCommit(
   { freight }: PipelineSnapshot,
@@ -158,7 +159,8 @@ function resolveAgain(
   place: Place,
 ): TargetUpdate | undefined {
   const { known } = place;
-  // The retry of a failure is logged even after a newer report, so leave it to that.
+  // Skip a failure report that the backend will retry anyway. The retry logs the
+  // failure even if a newer report has arrived by then.
   if (
     !known ||
     awaitsRetry(snapshot, known) ||
@@ -179,7 +181,10 @@ function resolveAgain(
     : undefined;
 }
 
-/** A set's first member can be unchanged while other members are new. */
+/**
+ * Whether resolving the report again has found more members of a promoted set. Comparing
+ * `freight` does not show this, because it names only the set's first member.
+ */
 function addsSetMembers(
   { promotions }: PipelineSnapshot,
   known: TargetState,
@@ -261,7 +266,10 @@ function unchangedArrival(
   return undefined;
 }
 
-/** A deployment tool sends no event when git returns to the version that it has restored. */
+/**
+ * Marks a rollback as deployed if the deployment tool had already restored that version by
+ * itself after a failure. The tool then has nothing to change, and sends no event.
+ */
 function restoredArrival(
   { snapshot, now }: PassContext,
   place: Place,

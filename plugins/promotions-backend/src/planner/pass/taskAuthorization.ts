@@ -72,8 +72,9 @@ export function authorizeTasks<S extends PipelineSnapshot>(
 }
 
 /**
- * Binds the authorizations that the upgrade created to the current environment
- * and inputs of their stages. Drops those of stages without an environment.
+ * Completes the authorizations that have no environment, as part of `upgradeStoredData`:
+ * binds them to the current environment and inputs of their stages. Drops those of stages
+ * without an environment.
  */
 export function bindTaskAuthorizations<S extends PipelineSnapshot>(
   snapshot: S,
@@ -172,8 +173,9 @@ function authorizationOf(
 }
 
 /**
- * The promotion's decision covers these tasks, even if a freeze began since.
- * They read its pinned inputs, which users cannot edit.
+ * Whether the run is in its first round after a promotion. The promotion's decision
+ * authorizes these tasks, even if a freeze has begun since, because they read its pinned
+ * inputs, which users cannot edit.
  */
 function continuesPromotion({ promotionId, round }: StageRun): boolean {
   return promotionId !== undefined && round === 1;
@@ -217,7 +219,8 @@ function restrict(
   const unmet = decide({ snapshot, stage, freight, now }).requirements.filter(
     isOpen,
   );
-  // The values of another version are covered only by that version's decision.
+  // The authorization was given for another version, so it does not cover this version's
+  // editable values, such as its metadata. This version must meet the requirements itself.
   if (
     !isSameFreight &&
     readsEditableFreight(plan.stage) &&
@@ -227,7 +230,8 @@ function restrict(
       'it reads the metadata, labels or alias of a version that does not meet the requirements of the stage',
     );
   }
-  // An editor can point an external stage at an object that runs any version.
+  // A user who edits the document can point an external stage at an object that runs any
+  // version, so a version that another tool deployed must still meet the policies.
   if (
     !isSameFreight &&
     isExternalRun(snapshot, run) &&

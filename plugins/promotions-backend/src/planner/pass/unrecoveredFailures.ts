@@ -37,12 +37,19 @@ export function withExternalDeparture<S extends PipelineSnapshot>(
   });
 }
 
-/** A probe can report a release before its landing is known, so later failures may be that release's. */
+/**
+ * Selects the failures that began before a release landed. A probe can see the new release
+ * before its landing is recorded, so later failures may belong to it and not to the version
+ * that it replaced.
+ */
 export function selectEarlier(failures: HealthFailure[], landedAt: string) {
   return failures.filter(({ since }) => toMillis(since) < toMillis(landedAt));
 }
 
-/** Pods that crash need no grace period to count against the version that is replaced. */
+/**
+ * Lists the failures that count against a version when it is replaced. A check that is only
+ * slow or silent must have lasted for the grace period, unless pods are failing.
+ */
 export function listFailingAtDeparture(records: StageRecords, at: string) {
   const delay = hasFailingPods(records) ? 0 : (records.gracePeriod ?? 0);
   return listFailing(records, at, delay);

@@ -68,13 +68,14 @@ export function waitsOf(
   ];
 }
 
-/** A new key starts a new wait, which notifies again. */
+/** Returns the key of an approval's wait. A changed key starts a new wait and notifies again. */
 function approvalKey(
   { snapshot }: PassContext,
   { stage, freight }: Watched,
   requirement: Requirement,
 ): string {
-  // Without the approvers, no decision counts.
+  // While the approvers cannot be resolved, no approval or rejection counts,
+  // which would change the key. Keep the stored one.
   const stored = (snapshot.people.unavailable ? snapshot.waits : [])?.find(
     it =>
       it.stage === stage.name &&

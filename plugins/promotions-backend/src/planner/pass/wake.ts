@@ -60,7 +60,8 @@ export function nextWake(
   const instants = watched.flatMap(({ stage, decision }) => {
     const { verdict, nextChangeAt } = decision;
     if (isControlFlow(stage) && verdict === 'Eligible') {
-      // It exceeded this pass's entry limit.
+      // Eligible freight is left over only if this pass has reached its limit of
+      // entries into control-flow stages. Run the next pass immediately.
       return [context.now.toISOString()];
     }
     return nextChangeAt ? [nextChangeAt] : [];
@@ -95,8 +96,8 @@ export function nextWake(
 }
 
 /**
- * An unchanged observation triggers no pass, but an expression may read its
- * time.
+ * Schedules a poll if a gate expression reads `observedAt`. A probe with an
+ * unchanged result updates that time, but triggers no pass.
  */
 function observedInstants(
   { snapshot, now }: PassContext,
@@ -126,7 +127,10 @@ function newFailureInstants({ snapshot, now }: PassContext): string[] {
     : [];
 }
 
-/** A run can still be deploying after its deadline. */
+/**
+ * Returns when redeployments stop waiting for new reports. Omits past
+ * deadlines, because a run can still be deploying after its deadline.
+ */
 function reportDeadlines({ snapshot, now }: PassContext): string[] {
   return snapshot.runs
     .flatMap(run => reportDeadline(run) ?? [])
@@ -168,8 +172,9 @@ function catalogInstants(
   if (people.unavailable !== undefined || awaitsComponent) {
     return [toInstant(now.getTime() + CATALOG_RETRY_MS)];
   }
-  // Every pass until then computes the same time, and so has nothing to write.
-  // The offset spreads the pipelines over the interval.
+  // Align the poll to fixed intervals, so that all passes within one interval compute the
+  // same wake time and need not write it again. The offset spreads the pipelines over the
+  // interval.
   const offsetMs = [...pipelineId].reduce(
     (sum, it) => (sum * 31 + it.charCodeAt(0)) % MEMBERSHIP_POLL_MS,
     0,

@@ -238,7 +238,8 @@ function movingFreight(
     !findPolicyObstacle(snapshot, stage, freight) &&
     !isSuspect('policy', snapshot, stage, freight);
   if (request.sources.selection === 'MatchUpstream') {
-    // Freight never leaves a control-flow stage.
+    // Freight never leaves a control-flow stage, so a match can be older than the
+    // freight in a partial snapshot.
     const upstreams = request.sources.stages.flatMap(
       it => index.stage(it) ?? [],
     );

@@ -26,7 +26,8 @@ export function skippableWaits(
   steps: readonly StepRecord[],
 ): StepRecord[] {
   const unfinished = steps.filter(step => !hasEnded(step));
-  // Only the waiting step can mark its draft as ready again.
+  // While a window blocks a merge, the pull request can be set to draft. Only the
+  // waiting step marks it as ready again, so that step must not be skipped.
   const canFinish =
     !unfinished.some(it => waitsForMerge(it) && it.waitingFor === 'window') &&
     hasEnoughTargets(stage, steps) &&
@@ -76,9 +77,9 @@ export function pointlessWaits(
 }
 
 /**
- * The targets whose pull request was still open when the promotion stopped
- * waiting for it. The step skips itself only without a pull request, which
- * has the number 0.
+ * The targets whose pull request was still open when the promotion stopped waiting for it.
+ * A step that skipped itself, because there was no pull request, outputs the number 0 and
+ * does not count.
  */
 export function targetsLeftOpen(steps: readonly StepRecord[]): string[] {
   return steps.flatMap(({ uses, state, attempts, target, output }) =>
@@ -143,7 +144,11 @@ function requiredSteps(
   );
 }
 
-/** A target has one `PullRequestOpen` condition, which follows its last pull request. */
+/**
+ * Whether a condition keeps watching every unmerged pull request of a target. A target has
+ * one `PullRequestOpen` condition, which follows its last pull request, so all earlier ones
+ * must be merged.
+ */
 function isTracked(steps: readonly StepRecord[]): boolean {
   const checks = steps
     .flatMap(({ healthChecks = [] }) => healthChecks)

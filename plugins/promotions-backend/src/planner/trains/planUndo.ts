@@ -57,7 +57,8 @@ export function planUndo(
   const released = attempts.flatMap(it => it.freight);
   const originOf = (id: string) => snapshotIndex(snapshot).freight(id)?.origin;
   const changing = running ? [...landed, running] : landed;
-  // A fix can add an origin. Each goes back to what its first promotion replaced.
+  // A later attempt, such as a fix, can include an origin that the earlier ones did not.
+  // Each origin returns to the version that it had before its first promotion in the train.
   const freight = changing.flatMap((attempt, index) => {
     const known = changing
       .slice(0, index)

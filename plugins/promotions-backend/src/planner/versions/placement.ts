@@ -49,7 +49,10 @@ export function withMadeAt<T extends Freight>(
     ...freight,
     madeAt: madeAt === builtAt ? undefined : madeAt,
   });
-  /** Takes the neighbour's time, and one millisecond more if a tie is lost. */
+  /**
+   * Places the freight directly above (1) or below (-1) a neighbour: at the same time if
+   * the tie-break puts it on that side, and otherwise one millisecond away.
+   */
   const beside = (neighbour: Freight, side: 1 | -1) => {
     const time = neighbour.madeAt ?? freightMadeAt(neighbour);
     return isOnSide(at(time), neighbour, side)
@@ -65,7 +68,8 @@ export function withMadeAt<T extends Freight>(
   if (lower && !isOnSide(placed, lower, 1)) {
     placed = beside(lower, 1);
   }
-  // Last, so that a contradiction cannot make a policy downgrade.
+  // If the two bounds contradict each other, this one wins. Otherwise a policy
+  // could treat a lower version as newer, and downgrade a stage.
   if (higher && !isOnSide(placed, higher, -1)) {
     placed = beside(higher, -1);
   }
@@ -87,7 +91,11 @@ function isOnSide(freight: Freight, other: Freight, side: 1 | -1): boolean {
     : freightOrder(freight) < freightOrder(other);
 }
 
-/** After a force push, the new commits are the newest, whatever their dates. */
+/**
+ * Whether freight is placed at its arrival time instead of its build time. This includes
+ * commits that are ordered by history: after a force push, the new commits are the newest,
+ * whatever their dates.
+ */
 function startsAtArrival({ artifacts }: Freight, order: FreightOrder): boolean {
   return (
     order === 'Arrival' ||

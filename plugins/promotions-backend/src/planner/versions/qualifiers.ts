@@ -38,7 +38,8 @@ function describeChanges({ artifacts }: Freight, other: Freight): string {
       .filter(it => it.kind === artifact.kind && it.name === artifact.name)
       .some(it => artifactVersion(it) !== artifactVersion(artifact)),
   );
-  // A commit is usually the source of another artifact that has changed.
+  // Name commits only if nothing else differs, because a changed commit is
+  // usually just the source of a changed image or chart.
   const built = changed.filter(it => it.kind !== 'commit');
   return (built.length > 0 ? built : changed)
     .slice(0, MAX_NAMED_ARTIFACTS)

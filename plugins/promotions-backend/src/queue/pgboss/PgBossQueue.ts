@@ -187,8 +187,10 @@ export class PgBossQueue implements WorkQueue {
   }
 
   /**
-   * Such a replica announces nothing. But it listens to one channel after the other,
-   * and PostgreSQL shows the last statement of its connection for as long as it lives.
+   * A replica without support for trains does not identify itself, so this detects it by
+   * its last SQL statement, which `pg_stat_activity` shows while its connection is open.
+   * Such a replica sends one `listen` statement per channel, whereas `Listener` sends one
+   * for all.
    */
   async hasReplicaWithoutTrains() {
     const found = await this.options

@@ -79,7 +79,8 @@ async function defaultTarget(
   return {
     freight,
     ...(others.length > 0 && { with: others }),
-    // An empty `seen` joins the promotion that has already brought the version.
+    // A rollback has already brought this version. With an empty `seen`, the API
+    // returns that promotion instead of creating another.
     ...(!rollback && { seen: [], note: noWayBack?.message }),
   };
 }

@@ -25,7 +25,10 @@ const DISCOVERY = {
   timeout: duration(MINUTE, 100, HOUR),
 } satisfies Record<string, NumberSetting>;
 
-/** A poll costs a token, a listing and a digest, and most tokens last a minute. */
+/**
+ * Default poll interval for registries. Each poll requests a token, a tag listing and a
+ * digest. The token can rarely be reused, because most expire after a minute.
+ */
 const REGISTRY_INTERVAL_MS = 2 * MINUTE;
 
 const OVERRIDES = {

@@ -34,7 +34,10 @@ export function configuredPolicies(
   }));
 }
 
-/** Omits invalid entries, because their key is already an error. */
+/**
+ * Parses the policies under a misspelled or misplaced `policies` key. Skips
+ * invalid entries, because the wrong key is already reported as an error.
+ */
 export function misplacedPolicies(
   values: unknown[],
   registry: ParseGatesOptions['registry'],
@@ -75,8 +78,8 @@ export function policyWarnings(policies: readonly Policy[]): string[] {
 }
 
 /**
- * Warns about unknown environments in the entries that allow something, and then
- * allow less. For the others, see `findInvalidRules`.
+ * Warns about unknown environments in entries that grant something, where a wrong name only
+ * grants less than intended. For rules that restrict, see `findInvalidRules`.
  */
 export function environmentWarnings(
   config: { policies: readonly Policy[] } & Record<

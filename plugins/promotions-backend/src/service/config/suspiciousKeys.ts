@@ -61,8 +61,8 @@ const RULE_KEYS = new Map([
 ]);
 
 /**
- * Where a rule ends up with too little indentation. Other plugins may use these
- * keys, so only an entry with a field of such a rule counts.
+ * The paths at which rules land if their key is indented too little. Other plugins may use
+ * the same keys, so an entry counts only if it has one of the `fields` of such a rule.
  */
 const OUTDENTED = [
   {

@@ -46,7 +46,10 @@ import { describeSharedFields } from './sharedFields';
 const PREFLIGHT_TIMEOUT_MS = 15_000;
 /** More than an entity may declare. */
 const MAX_PIPELINES = 100;
-/** Fewer than previews, so that an approver's preview never waits for these. */
+/**
+ * Checks use the previewer's concurrency slots. This limit is below the previewer's, so
+ * that checks cannot take all slots and delay an approver's preview.
+ */
 const MAX_CONCURRENT_CHECKS = 2;
 const MAX_QUEUED_CHECKS = 50;
 const MAX_STAGES_PER_DOCUMENT = 25;

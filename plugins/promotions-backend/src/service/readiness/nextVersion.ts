@@ -109,7 +109,8 @@ async function listNewest(
   subject: CheckedPipeline,
   origin: Origin,
 ): Promise<{ freight?: Freight; problems: Array<string | undefined> }> {
-  // Without the stored state, which has what an earlier subscription found.
+  // The empty pipeline ID yields fresh states. The stored ones may hold artifacts
+  // that an earlier definition of the subscription found.
   const states = await readStates(context.access.store, '', origin);
   const results = await Promise.all(
     states.map(state => listSubscription(context, subject, origin, state)),

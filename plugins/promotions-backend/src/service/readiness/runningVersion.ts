@@ -34,7 +34,8 @@ export async function describeOtherValues(
     ({ given, promoted }) => [given?.freight ?? [], promoted ?? []].flat(),
   );
   const running = stored.freight.filter(it => ids.includes(it.id));
-  // Git keeps a version after a rollback in the cluster, and after a sync that failed.
+  // Also accept versions that are in git but do not run: git still has a version
+  // after a rollback in the cluster, and after a failed sync.
   const written = stored.promotions
     .filter(it => it.stage === name && it.landing)
     .flatMap(it => it.freight);
@@ -64,7 +65,11 @@ export async function describeOtherValues(
   return found.flat();
 }
 
-/** Whether the `repository` beside a tag is not the freight's. A kustomization's entry is found by that name. */
+/**
+ * Whether the `repository` next to a tag field names an image that the running freight does
+ * not have. Does not apply to a kustomization's entry, which is already selected by the
+ * image's name.
+ */
 function namesOtherImage(
   { image, key = [] }: VersionField,
   running: Freight[],

@@ -59,7 +59,7 @@ export class OperationRunner {
       ...templateHandlers(sources),
       ...trainHandlers(sources, (caller, id, body) => {
         const input = { params: { id }, query: {}, headers: {}, body };
-        // The request of the train has its own event, with the HTTP details.
+        // The HTTP details are already in the audit event of the request to the train.
         const meta = { actor: caller.actor.ref, via: 'train' };
         return this.run(operations.approve, caller, input, {
           sent: input,

@@ -22,7 +22,11 @@ import { Input, OpenedCall, openResource } from './openResource';
 import { permissionChecks } from './permissionChecks';
 import { HandlerSources } from './HandlerSources';
 
-/** Operations that stop something are not listed: they never wait for a host. */
+/**
+ * Operations that refresh the pipeline's document before they run. Those that stop
+ * something, such as an abort, are not listed, so that they never wait for the document's
+ * host.
+ */
 const NEEDS_CURRENT_DOCUMENT = new Set<string>([
   'getBoard',
   'getDecisions',

@@ -25,7 +25,10 @@ type Call<Id extends keyof typeof operations> = OpenedCall<
   (typeof operations)[Id]
 >;
 
-/** Backstage issues a plugin's tokens, so they cannot list a permission. */
+/**
+ * The catalog plugin is recognized by its ref. Backstage issues plugin tokens
+ * itself, so they cannot be configured with a permission.
+ */
 const CATALOG_PLUGIN = 'service:plugin:catalog';
 
 async function andManagePolicies(
@@ -33,8 +36,9 @@ async function andManagePolicies(
   permission: BasicPermission,
 ) {
   await caller.assert(permission);
-  // Permission policies often allow unknown permissions, and a template runs
-  // with the grants of every component.
+  // Require the permission for policies too. Permission policies often allow permissions
+  // that they do not know, which is too weak a guard here: a template runs with the grants
+  // of every component that uses it.
   await caller.assert(policyManagePermission);
   return {};
 }
@@ -61,8 +65,9 @@ export const permissionChecks = {
     permission: BasicPermission,
   ) {
     await caller.assert(permission);
-    // Rows outlive the entities and stages that conditions are evaluated on,
-    // and a silently filtered log would mislead an auditor.
+    // The log cannot be filtered by conditional permissions, because its rows outlive the
+    // entities and stages that the conditions are evaluated on. A silently filtered log
+    // would also mislead an auditor.
     await caller.assertReadsEverything();
     return {};
   },

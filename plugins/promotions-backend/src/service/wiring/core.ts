@@ -255,7 +255,7 @@ export async function createCore(
     setupChecker,
     accessAudit,
     observer,
-    /** Separate, because it keeps running while steps finish at shutdown. */
+    /** A second observer for steps, which keeps running at shutdown until they have finished. */
     stepObserver: new DesiredStateObserver(observing),
     comparer,
     changeReader,

@@ -5,8 +5,9 @@ import { GateKind } from './GateKind';
 
 const schema = expressionField(
   'CEL expression that must be true. It can use `freight`, `stage`, `pipeline`, `entity`, `conditions` and `upstream`.',
-  // Unlike a check, it is evaluated every time, so it can use
-  // `freight.origins`.
+  // Omits `gateScope.members`, which forbids `freight.origins`. That limit is for check
+  // gates, whose results are stored per freight. An expression is evaluated in every
+  // decision.
   { variables: gateScope.variables },
 );
 

@@ -48,9 +48,9 @@ export function checkedField(
 }
 
 /**
- * Runs `parse` with its checked fields in slices of their own. A schema cannot
- * yield, so their checks are postponed. If one fails, `parse` runs again and
- * finds the results in the budget.
+ * Runs `parse` with its checked fields in slices of their own. A schema cannot yield, so
+ * their checks are postponed. If one fails, `parse` runs again to report the error, with
+ * the results that the budget has cached.
  */
 export function* parseInSlices<T>(parse: () => T): Work<T> {
   const checks: NonNullable<typeof postponed> = [];

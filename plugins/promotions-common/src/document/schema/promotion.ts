@@ -52,7 +52,10 @@ export const promotionSchema = z
     ...strategyConditions,
   });
 
-/** Keys of different strategies can be mixed here, so it has no conditions. */
+/**
+ * Schema of `spec.promotion`. It omits `strategyConditions`, because it can mix
+ * the keys of different strategies.
+ */
 export const sharedPromotionSchema = z
   .strictObject(promotionSchema.shape)
   .describe(

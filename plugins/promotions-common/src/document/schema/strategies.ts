@@ -113,7 +113,8 @@ export const STRATEGY_KEYS: Record<
     needs: ['repository'],
     takes: [...GIT_KEYS, ...REVIEW_KEYS, ...RENDER_KEYS],
   },
-  // It accepts the keys that only matter for writing, so that a takeover changes one word.
+  // `external` also accepts the keys that only matter for writing, so that a team
+  // can let Promotions take over the stage by changing only `strategy`.
   external: { needs: [], takes: ['repository', ...GIT_KEYS, ...REVIEW_KEYS] },
 };
 

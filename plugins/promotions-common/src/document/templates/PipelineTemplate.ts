@@ -173,7 +173,9 @@ export class PipelineTemplate {
     const hasVariableTargets = this.placeholders.some(
       ({ path }) => stageKeyOf(path) === 'targets',
     );
-    // An external stage copies these values into the name of its object.
+    // An external stage inlines these values into the name of its Argo CD, Flux or
+    // Kubernetes object. A placeholder in them then causes an error at that name, which is
+    // ignored below.
     const hasCopiedPlaceholder = this.placeholders.some(
       ({ path }) =>
         path.includes('vars') ||
@@ -271,7 +273,9 @@ export class PipelineTemplate {
       return undefined;
     }
     const omitted = omittedStages(document, report);
-    // An omitted stage only needs what connects it. The rest may not evaluate.
+    // Of an omitted stage, render only `name` and `freight`, which are needed to reconnect
+    // its downstream stages. Its other placeholders may fail to evaluate for this
+    // component.
     yield* render(
       this.placeholders.filter(({ path }) => {
         const key = stageKeyOf(path);

@@ -48,8 +48,9 @@ class StageGraph {
   }
 
   /**
-   * Removes omitted stages from the sources. Only if no source remains do their
-   * own sources take their place, because that opens a new path to the stage.
+   * Removes omitted stages from the sources. If no source remains, the omitted stages' own
+   * sources replace them. This is done only then, because it gives freight a new path into
+   * the stage.
    *
    * @returns the same object if nothing changes, or undefined if there is no
    * single replacement

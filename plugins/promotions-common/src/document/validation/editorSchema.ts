@@ -169,7 +169,8 @@ class SchemaBuilder {
       ...(text.includes('"$ref":"#"') && { '': root }),
     };
     for (const [key, definition] of Object.entries(definitions)) {
-      // An item can replace its list, so a widened recursion would never end.
+      // Do not widen recursive definitions. Widening accepts a single item in place of a
+      // list, so a list that contains itself would refer to itself endlessly.
       const isRecursive = JSON.stringify(definition).includes('"$ref"');
       items.definitions[`${items.prefix}${key}`] = isRecursive
         ? definition

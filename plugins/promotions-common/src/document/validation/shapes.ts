@@ -98,7 +98,8 @@ function artifactShapes(spec: Cursor): Record<string, Shape> {
     artifacts.every(({ name }) => name !== undefined);
   const namesFrom = (source: string) =>
     artifacts.flatMap(({ uses, name = '' }) => (uses === source ? name : []));
-  // An image or chart brings its commit, with a suffix if the name is taken.
+  // Each image or chart can add its source commit to `freight.commits` under its own name.
+  // If several artifacts share the name, it can get a suffix such as `-image`.
   const counts = new Map<string | undefined, number>();
   artifacts.forEach(({ name }) =>
     counts.set(name, (counts.get(name) ?? 0) + 1),

@@ -122,7 +122,8 @@ export function evaluateTargets(options: {
   }
   const reported = targetStatesOf(stage, all).flatMap(state => {
     const report = reportAbout(state, freight);
-    // An unknown revision ends a success, but does not excuse a failure.
+    // A success no longer counts once the target has deployed an unknown revision.
+    // A failure still does.
     return report &&
       (report.phase !== 'Succeeded' || hasApplied(state, freight))
       ? [{ ...report, target: state.target }]
@@ -216,7 +217,8 @@ function evaluateHealth(
     const condition = reported.find(
       ({ target, observedAt, freight, reason }) =>
         target === place &&
-        // Without a target's report, this may be the previous version's health.
+        // While the sync window is closed and no target has reported the freight, the
+        // condition may still describe the previous version.
         (arrived.length > 0 || reason !== SYNC_WINDOW_CLOSED) &&
         observedAt >= deployed.since &&
         (freight === undefined || versions.includes(freight)),

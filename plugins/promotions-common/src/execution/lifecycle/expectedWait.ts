@@ -28,7 +28,8 @@ export function findExpectedWait(options: {
         isOpenPullRequest(condition) &&
         freight.some(id => id === (about ?? id));
       const waitingFor = isProposed ? 'person' : expectedWaitOf(reason);
-      // The pause of the previous version does not bring this one any closer.
+      // Ignore a paused canary if no target has reported this freight. It belongs to
+      // the previous version, so it is not what this deployment waits for.
       const isOfOther =
         listReportedCanaries([condition]).length > 0 &&
         states.length > 0 &&

@@ -13,7 +13,7 @@ import { currentSets } from '../../versions/sets';
  */
 export const OTHER_CHANGE = 'OtherChange';
 
-/** A later failure is no reason to undo a release. */
+/** How long after a release a failure can still justify rolling it back. */
 export const MAX_RELEASE_AGE_MS = 24 * 60 * 60_000;
 
 /**

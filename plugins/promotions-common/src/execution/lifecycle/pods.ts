@@ -4,7 +4,10 @@ import { StageRun, TaskState } from '../../model';
 import { describePods, areNewPodsFailing, StageServing } from '../../serving';
 import { DeployOutcome } from './DeployOutcome';
 
-/** How long doubtful pods must stay ready. Twice the default grace period of a terminating pod. */
+/**
+ * How long pods must stay ready after they have failed or crashed. Twice the
+ * default grace period of a terminating pod.
+ */
 export const MIN_READY_MS = 60_000;
 
 /** The evidence of the workloads about the freight of one release. */
@@ -116,7 +119,8 @@ export function awaitRecovery(
     }. It has since been scaled to zero, and needs a minute with ready pods.`;
     return { deploy: wait(message, failure ? 'Failed' : undefined), recovery };
   }
-  // One region can be undone while another keeps the version, so that no later release ends this one.
+  // A failing target can be reverted while other targets keep the version. No later release
+  // then supersedes this run, so fail it instead of waiting indefinitely.
   const undone = recovery?.targets?.filter(it => pods.replaced.includes(it));
   if (undone?.length && deploy.state === 'Progressing') {
     const message = `Its pods were failing in ${formatList(
@@ -138,7 +142,10 @@ export function awaitRecovery(
   };
 }
 
-/** Adds what the pods show now to what the run has recorded. A failed hook says nothing about them. */
+/**
+ * Adds the current failures of the pods to the run's `recovery`. A failed deployment counts
+ * only if a target is unhealthy: a failed hook, for example, says nothing about the pods.
+ */
 function recordFailure(
   { recovery }: StageRun,
   deploy: DeployOutcome,

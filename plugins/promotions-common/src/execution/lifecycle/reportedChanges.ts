@@ -46,7 +46,9 @@ export function trackChanges(
     [commitOf(it ?? '') ?? []].flat(),
   );
   if (earlier.includes(undefined)) {
-    // A target that reports only versions has nothing else to tell apart.
+    // The report has a new version. Record nothing for a target that reports no commits and
+    // has no recorded changes, because there is no other change to distinguish the release
+    // from.
     return to.length + known.length > 0
       ? append(known, { at, from, to, sameVersion: false })
       : [];
@@ -63,7 +65,8 @@ export function trackChanges(
   if (!last || !isNew) {
     return known;
   }
-  // Without revisions, the time of the version's own report bounds the commits.
+  // If this is the first change of a target that reports no commits, also record when the
+  // version arrived. That time limits the search for the commits that caused the change.
   const arrival = { at: last.at, from: [], to: [], sameVersion: false };
   return append(known.length + to.length > 0 ? known : [arrival], {
     ...change,

@@ -90,7 +90,7 @@ export function rerunOf(run: StageRun, phase: TaskPhase, now: Date): StageRun {
     ...rest,
     ...(firstSucceededAt && { firstSucceededAt }),
     ...(lastFailedAt && { lastFailedAt }),
-    // A redeployment ends with its first success.
+    // Keep `redeployment` until the run has succeeded. After that, this is a plain rerun.
     ...(redeployment && run.state !== 'Succeeded' && { redeployment }),
     state: 'Progressing',
     round: run.round + 1,

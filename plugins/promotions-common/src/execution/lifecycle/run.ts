@@ -92,8 +92,8 @@ export function evaluateRun(options: {
     phases.push({ name: 'deploy', state: deploy.state });
     message = deploy.message;
     messages.deploy = message;
-    // A redeployment can fail on a report that is older than its round, which
-    // must not use up the grace period of a rollback.
+    // A redeployment can fail on a report from before its round. Date the failure to now,
+    // or the grace period before an automatic rollback would already be used up.
     since = deploy.state === 'Failed' && run.round > 1 ? now : deploy.since;
   }
 
@@ -149,8 +149,9 @@ export function evaluateRun(options: {
 }
 
 /**
- * Whether the failed targets have returned to another version, which begins no new
- * deployment. The targets that have succeeded may keep the version.
+ * Whether the targets on which the deployment failed have returned to another version. The
+ * run then stays failed, instead of appearing to deploy again. Targets that succeeded may
+ * keep the version.
  */
 function isUndone(run: StageRun, targets: TargetState[]): boolean {
   const { deploy, freight, finishedAt = '' } = run;

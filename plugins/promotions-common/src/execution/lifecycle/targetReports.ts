@@ -94,7 +94,8 @@ export function withReport(options: ReportOptions): TargetState | undefined {
     if (!isOlder) {
       return report;
     }
-    // A newer report that is not resolved yet replaces no version.
+    // A late report is dropped, unless the newer one is still unresolved: that one
+    // names no version yet, so it does not replace the late report's version.
     if (known.freight !== undefined || known.drift) {
       return undefined;
     }
@@ -127,7 +128,8 @@ function completeReport(options: ReportOptions): TargetState {
     ...reported,
     ...findStillRunning(options),
     ...findFailureStart(options),
-    // The report of a restore does not say what had failed.
+    // When the deployment tool restores the previous version, its report does not
+    // say what had failed. Keep the message of the failure.
     ...(reported.diagnosis?.restored &&
       known?.phase === 'Failed' && { message: known.message }),
   };
@@ -154,7 +156,10 @@ function findStillRunning(options: ReportOptions): Partial<TargetReport> {
   };
 }
 
-/** Keeps the start of a failure, whose report each commit to a shared branch repeats. */
+/**
+ * Carries the start time of a failure over from the earlier report. On a shared branch,
+ * every commit repeats the failure report, which must not reset that time.
+ */
 function findFailureStart(options: ReportOptions): Partial<TargetReport> {
   const { known, report } = options;
   const earlier = known && reportAbout(known, report.freight ?? '');
@@ -181,7 +186,8 @@ function isOutdated(known: TargetReport, report: TargetReport): boolean {
       (known.phase !== 'Started' || report.phase === 'Started')) ||
     (known.at === report.at &&
       report.phase === 'Started' &&
-      // A success that changed nothing can precede the real start within a second.
+      // A success that changed nothing can be stored as `Started`. It must not hide the real
+      // start, which can follow within the same second.
       !(known.phase === 'Started' && known.diagnosis?.announcesChanges) &&
       known.revision === report.revision &&
       // A revision that was unresolved may be resolved now.

@@ -5,8 +5,9 @@ import { Release } from './releases';
 import { StageRecords } from './stageRecords';
 
 /**
- * Whether a version may be why manifests cannot be built, or are refused. An
- * image or a chart is only a value in them, so the error must name it.
+ * Whether the version may have caused an error in building or applying the manifests. An
+ * image or a chart is only a value in them, so it counts only if the error names its
+ * version.
  */
 export function mayBreakManifests(
   freight: readonly Pick<Freight, 'artifacts'>[],
@@ -55,7 +56,8 @@ export function findBlocker(
     .flatMap(state =>
       subject.freight.flatMap(id => reportAbout(state, id) ?? []),
     )
-    // A health check reports another component's workload by itself.
+    // A failing workload that may belong to another component is a blocker only in a stage
+    // without health checks. Otherwise a health check already reports it.
     .find(
       it =>
         isBlockedReport(records, it) ||

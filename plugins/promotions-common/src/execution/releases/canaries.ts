@@ -85,7 +85,8 @@ function relateToRelease(
   if (isReplaced || !isMatch) {
     return isReplaced ? undefined : { ...unrelated, isOtherVersion: true };
   }
-  // While a rollback waits for anything, the bad version keeps serving.
+  // While the Rollout of a rollback is paused, the bad version keeps serving. So
+  // the action is to finish it, and not to continue step by step.
   const mustFinish =
     release?.isRollback && !['progressing', 'degraded'].includes(canary.state);
   const requiredAction = mustFinish ? 'finish' : unrelated.requiredAction;
@@ -127,7 +128,8 @@ function compareRelease(
   );
   const reports = listReports(records, canary, release);
   const isReported = reports?.every(Boolean) ?? release.run !== undefined;
-  // A target's report is stored just before the condition that it came with.
+  // A target's report is stored just before the condition from the same probe, so the
+  // canary can still describe the previous sync. Check that both are about the same one.
   const isSynced =
     isReported && (reports ?? []).every(it => isSameSync(canary, it!));
   const isAsInGit = images !== 'other' && !canary.isOutOfSync;

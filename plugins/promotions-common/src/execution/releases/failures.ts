@@ -67,7 +67,8 @@ export function listFailures(records: StageRecords): Failure[] {
       .map(it => findPromotionFailure(records, it)),
   ]
     .flatMap(it => (it ? withChecks(records, it) : []))
-    // A version that arrives in a failing stage has not failed to deploy.
+    // Ignore a failure that predates a release that is still in progress. The stage was
+    // already failing, so it does not show that the new version has failed to deploy.
     .filter(it => !it.isOlder || it.release.run?.state !== 'Progressing');
   return [
     ...ofReleases,
@@ -142,7 +143,8 @@ function findRunFailure(
   if (run.state !== 'Progressing' || hasPassed(run.deploy)) {
     return undefined;
   }
-  // The run waits for its grace period before an unhealthy deployment fails it.
+  // An unhealthy deployment fails the run only after the grace period. List the
+  // failure already, if too few other targets remain.
   const unhealthy = reports.findLast(it => it.unhealthySince);
   if (unhealthy && hasTooManyFailed(records, release)) {
     const { unhealthySince, message = 'It is not ready' } = unhealthy;
@@ -212,7 +214,8 @@ function findHealthFailure(records: StageRecords, release: Release): Failure[] {
   if (!first) {
     return [];
   }
-  // One check can show an older and a further failure.
+  // The same check can report both a failure from before the release and a new
+  // one. Date the new one from `furtherSince`, when it was first seen.
   const { furtherSince = first.since } = release.landing!;
   return [
     {
@@ -228,9 +231,13 @@ function findHealthFailure(records: StageRecords, release: Release): Failure[] {
   ];
 }
 
-/** While a release deploys, a failure to apply git is that of the release. */
+/**
+ * Finds a failure to apply git after the release was deployed. Until then, such
+ * a failure counts as a failure of the release itself.
+ */
 function findApplyFailure(records: StageRecords, release: Release): Failure[] {
-  // Helm reports nothing when a rollback returns to the release that it has restored.
+  // Ignore reports from before the run. If Helm has already restored the version that a
+  // rollback returns to, it sends no new report, and the old failure remains stored.
   const checks = listApplyFailures(records).filter(
     ({ report }) =>
       !report || report.receivedAt > (release.run?.startedAt ?? ''),
@@ -254,7 +261,7 @@ function findApplyFailure(records: StageRecords, release: Release): Failure[] {
 
 function withChecks(records: StageRecords, found: Found): Failure {
   const { release, triggers } = found;
-  // Tasks start only once the stage is healthy.
+  // Tasks start only once the stage is healthy, so no health check explains their failure.
   if (triggers.includes('verification')) {
     return { ...found, checks: [], isOlder: false };
   }
@@ -277,7 +284,8 @@ function withChecks(records: StageRecords, found: Found): Failure {
 export function selectChecks(records: StageRecords, { landing }: Release) {
   const present = listHealthFailures(records);
   const isOlder = (it: PresentFailure) => findAtLanding(landing, it);
-  // Beside an older failure, pods that are starting are no further failure.
+  // If the stage was already failing at the landing, a new failure counts only
+  // once it is unhealthy, and not while pods are merely starting.
   const further = present.filter(
     it => !isOlder(it) && (it.unhealthySince || !present.some(isOlder)),
   );

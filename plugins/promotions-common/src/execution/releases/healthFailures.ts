@@ -94,7 +94,10 @@ export function findAlertDelay({ gracePeriod = 0 }: StageRecords): number {
   return Math.max(MIN_ALERT_DELAY_MS, gracePeriod);
 }
 
-/** A source that names no resource cannot tell two failures apart. */
+/**
+ * Whether two failures have the same check, target and resource. A failure
+ * without a resource matches any, because its source cannot distinguish them.
+ */
 export function isSameFailure(a: HealthFailure, b: HealthFailure): boolean {
   return (
     a.type === b.type &&
@@ -111,7 +114,11 @@ export function findAtLanding(
   return landing?.failing.find(it => !it.endedAt && isSameFailure(it, failure));
 }
 
-/** Follows the failures of a landing, and notes when a further one begins. */
+/**
+ * Updates the failures that were present when a release landed. One that was gone for the
+ * grace period counts as ended when it returns. Sets `furtherSince` while a new failure
+ * shows next to one of them.
+ */
 export function trackLanding(
   records: StageRecords,
   { furtherSince, ...landing }: Landing,
@@ -155,7 +162,10 @@ export function isPassing(
     : (own.length > 0 ? own : health).every(it => it.status === 'True');
 }
 
-/** Unknown health and a rollout are no recovery. */
+/**
+ * Whether a failure that is no longer listed has really gone. That needs a
+ * definite result: unknown health or a rollout in progress proves nothing.
+ */
 function isAway(
   { health, targets }: StageRecords,
   { type, target }: HealthFailure,

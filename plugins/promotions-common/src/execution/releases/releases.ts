@@ -93,7 +93,10 @@ export function findDeployingRelease(
   );
 }
 
-/** A partial snapshot omits only members of sets that no longer matter. */
+/**
+ * Whether any of the freight is from the origin. Freight that is not loaded is ignored: a
+ * partial snapshot omits only members of sets that no longer matter.
+ */
 export function hasOrigin(
   { freight }: Pick<StageRecords, 'freight'>,
   ids: string[],
@@ -193,7 +196,8 @@ function fromPromotion(records: StageRecords, promotion: Promotion): Release {
     progress,
     problem,
     pullRequests,
-    // A step before a pull request, such as a request to a ticket system, is no change.
+    // While its pull request is open, the promotion has not landed, even if an
+    // earlier step had unknown effects, such as a request to a ticket system.
     landing:
       landing?.uncertain && pullRequests.length > 0 ? undefined : landing,
     arrived: findArrived(records, freight),
@@ -258,7 +262,11 @@ function fromRuns(records: StageRecords, runs: StageRun[]): Release {
   };
 }
 
-/** Without a stored landing, only a failure that has lasted is known to be older. */
+/**
+ * Returns the promotion's stored landing, or derives one from the run. Without a promotion,
+ * a failing check counts as older than the release only if it was already unhealthy, or had
+ * been failing for a while.
+ */
 function findLandingOfRun(
   { health }: StageRecords,
   run: StageRun,

@@ -11,7 +11,8 @@ const GENERATED_BRANCH = /^promotions\/.+\/[0-9A-Z]{26}$/;
 
 /** Whether a push changes nothing until a pull request is merged. */
 export function isProposal(push: PartialStep, steps: readonly PartialStep[]) {
-  // The setting can be an expression, whose result only the branch shows.
+  // `generateTargetBranch` can be an expression. Its result is not stored, so
+  // infer it from the name of the pushed branch.
   const isGenerated =
     push.config?.generateTargetBranch === true ||
     (push.left?.some(({ branch = '' }) => GENERATED_BRANCH.test(branch)) ??

@@ -26,13 +26,17 @@ export type LandedSteps = Pick<
 
 const PUBLISHING = [GIT_STEP.push, ...STEPS_THAT_WAIT_FOR_MERGE];
 
-/** Returns nothing while no step may have changed any target. An open pull request has not. */
+/**
+ * Derives from the steps whether and when a promotion changed its stage. Returns undefined
+ * while no step may have changed a target. An open pull request is not a change.
+ */
 export function findLanding(
   steps: StepRecord[],
   definitions: Definitions,
   runnerOf: EffectsOf,
 ): LandedSteps | undefined {
-  // A push checks for an abort just before it writes, so it can still be stopped.
+  // Do not count a running push as a possible change. It checks for an abort just
+  // before it writes, so it can still be stopped.
   const changes = changesOf(steps, definitions, runnerOf).filter(
     ({ step, result }) =>
       result === 'landed' || step.uses !== GIT_STEP.push || hasEnded(step),

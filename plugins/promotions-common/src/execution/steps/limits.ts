@@ -33,7 +33,9 @@ export function stepLimits(
   defaults: Partial<StepLimits> = {},
 ): StepLimits {
   const { timeout } = definition.retry;
-  // A freeze must not use up the time for a review.
+  // A default timeout is paused during a freeze or a closed window. So is an explicit
+  // timeout of a step that waits for a merge, so that a freeze does not use up the time for
+  // the review.
   const excludesWindows =
     timeout === undefined
       ? defaults.timeout

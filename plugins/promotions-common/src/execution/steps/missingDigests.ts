@@ -6,9 +6,9 @@ import { imagesIn } from '../../versions';
 const MISSING = '\uFFFF';
 
 /**
- * Renders templates that may read a digest that a baseline lacks. It is dropped
- * after a tag, and becomes `empty` as a whole value, so that the step clears the
- * release's digest. Any other use fails.
+ * Renders templates that may read an image digest, which a baseline can lack. `tag@digest`
+ * then becomes `tag`. A value that is only the digest becomes `empty`, so that the step
+ * clears the digest of the previous release. Any other use of a missing digest throws.
  */
 export function allowMissingDigests<
   W extends { facts: { freight: Freight[] } },

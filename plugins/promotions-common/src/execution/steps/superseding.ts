@@ -82,8 +82,9 @@ export function yieldsToRollback(
 }
 
 /**
- * Returns what may replace a promotion that has landed and only waits for a
- * deployment tool. An abort would terminate a hook, such as a migration.
+ * Returns which requests may supersede a promotion that has landed and only waits for a
+ * deployment tool. None may while a hook, such as a migration, is running, because the
+ * abort would terminate it.
  */
 export function findSuperseders(
   { activeSteps = [] }: Pick<SnapshotPart, 'activeSteps'>,
@@ -102,7 +103,9 @@ export function findSuperseders(
   if (!onlyWaits || isRollbackPromotion(promotion)) {
     return [];
   }
-  // An abort terminates a sync of Argo CD, but stops nothing that Flux does.
+  // A rollback may always supersede it. A user's promotion may only if this one has a
+  // problem, or if aborting it is harmless: an abort terminates an Argo CD sync, but stops
+  // nothing in Flux.
   return promotion.problem ||
     steps.every(
       ({ uses, output }) =>

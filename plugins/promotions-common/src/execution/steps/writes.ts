@@ -59,7 +59,11 @@ export function isSameBranch(a: Branch, b: Branch): boolean {
   );
 }
 
-/** Without `git-open-pr`, an `http` step opens the request for a proposal. */
+/**
+ * Whether an `http` step that was meant to open a pull request has not succeeded. That
+ * purpose is assumed if it follows a push to a generated branch that has no `git-open-pr`
+ * step.
+ */
 function failedToOpenRequest(step: PartialStep, steps: readonly PartialStep[]) {
   return (
     step.uses === 'http' &&

@@ -114,8 +114,8 @@ function checkRelease(
   if (landing?.uncertain && !run && !isSeen) {
     return { code: 'notLanded' };
   }
-  // A failure that is older than the latest release concerns an earlier one.
-  // That one began when it replaced the way back.
+  // Measure from the end of the release. A failure that predates the latest release
+  // concerns an earlier one, so measure from when that one replaced the way back.
   const endedAt = isOlder
     ? own(wayBack.at(0)?.status.verifiedIn ?? {}, name)?.leftAt
     : (run ?? promotion)?.finishedAt;
@@ -132,9 +132,9 @@ function checkFailure({ state }: Failure): Doubt | undefined {
 }
 
 /**
- * 3. Was the way back healthy when it was replaced? If it was not, it is still
- * better if that failure continues, and the release has added another. For
- * example, last night's job has failed, and the new version crashes.
+ * 3. Was the way back healthy when it was replaced? If not, going back still helps when its
+ * failure continues and the release has added another. For example, last night's job has
+ * failed, and the new version also crashes.
  */
 function checkWayBack(
   facts: StageFacts,
@@ -144,7 +144,7 @@ function checkWayBack(
   const present = listHealthFailures(facts);
   const unhealthy = present.filter(it => it.unhealthySince);
   for (const { id, status } of wayBack) {
-    // A baseline has no record of its own.
+    // A baseline has no verification record, so use what was failing when the release landed.
     const left =
       own(status.verifiedIn, facts.name)?.leftWith ?? release.landing!.failing;
     const continues = left.every(it =>
@@ -160,13 +160,13 @@ function checkWayBack(
   return undefined;
 }
 
-/** 4. Does nothing point elsewhere? */
+/** 4. Is there no sign of another cause, such as another change or another workload? */
 function checkOtherCauses(
   facts: StageFacts,
   failure: Failure,
 ): Doubt | undefined {
   const { triggers, release, checks, cause } = failure;
-  // Nothing but a missing permission excuses a failed verification or task.
+  // A failed verification or task counts against the version, unless the task was read-only.
   if (triggers.includes('verification')) {
     const wasReadOnly = facts.tasks.some(
       it =>
@@ -197,7 +197,8 @@ function findOtherVersion(facts: StageFacts, failure: Failure) {
       !release.subject.freight.includes(report.freight ?? '') &&
       // A target that the release has yet to reach has not been changed.
       (report.drift || report.expected) &&
-      // A shared object that fails cannot report its version.
+      // If a failing workload may belong to another component, the object cannot
+      // report its version, so its report is no evidence of drift.
       !checks.some(it => (it.condition ?? it.report)?.diagnosis?.shared),
   );
   return (
@@ -210,7 +211,8 @@ function checkOtherChanges(
   failure: Failure,
 ): Doubt | undefined {
   const { arrivals, isTruncated } = listChangesBefore(facts, failure);
-  // Git may still show that an unread change was the release itself.
+  // Do not blame a change whose commits are still to be read, because git may show that it
+  // was the release itself. If reading git has failed, it counts as another change.
   const change = arrivals.find(
     it => it.effect === 'other' && (!it.isUnread || facts.changeReading?.error),
   );

@@ -61,7 +61,8 @@ export function describeDoubt(facts: StageFacts, doubt: Doubt): string {
       )}.`;
     case 'otherChange': {
       const [change] = describeArrival(doubt.change);
-      // A policy stores this sentence for users who may not see that promotion.
+      // Do not name the other promotion. A policy stores this sentence, and its
+      // readers may not be allowed to see that promotion.
       const what =
         change.kind === 'promotion'
           ? 'a promotion of another pipeline or stage'
@@ -185,7 +186,7 @@ function describeOlder(facts: StageFacts, failure: Failure) {
   const verb = resources.length > 1 ? 'were' : 'was';
   const version = setNameIn(facts, release.subject.freight);
   const event = release.isFirstSighting ? 'first seen' : 'released';
-  // A rollback always comes after its failure.
+  // Omit this for a rollback, where it is obvious that the failure came first.
   return isOlder && !release.isRollback
     ? `${
         formatList(resources) || 'It'

@@ -32,7 +32,10 @@ export interface History {
   isTruncated: boolean;
 }
 
-/** Returns the histories of a stage. That of a health check says more than a target's reports. */
+/**
+ * Returns the histories of a stage. A target's reports are used only if no health check has
+ * a history for it, because a check's history has more detail.
+ */
 export function listHistories(facts: StageFacts): History[] {
   const ofChecks = facts.conditions.flatMap(
     ({ type, target, url, diagnosis }) =>
@@ -86,7 +89,8 @@ export function listChangesBefore(facts: StageFacts, failure: Failure) {
   const times = checks.flatMap(it => [it.since, it.unhealthySince ?? it.since]);
   const arrivals = [...times, failure.since].sort().flatMap(until =>
     histories.flatMap(history => {
-      // A controller has recorded a change by the time that it reports its failure.
+      // If the check that failed also supplied this history, use the recorded times:
+      // a controller records a change before it reports the resulting failure.
       const isOwnFailure = checks.some(
         ({ type, unhealthySince }) =>
           type === history.type &&
@@ -113,7 +117,10 @@ function isInOrder(first: string | undefined, second: string | undefined) {
   );
 }
 
-/** Flux records a change when its health check ends, which can be minutes later. */
+/**
+ * Returns the earliest time at which a change may have been applied, using its commit
+ * times. Flux records a change only when its health check ends, which can be minutes later.
+ */
 function findEarliestTime({ at, commits = [] }: Arrival): string | undefined {
   return [at ?? [], commits.map(it => it.committedAt)].flat().sort()[0];
 }
@@ -139,14 +146,16 @@ function findRelease(facts: StageFacts, arrivals: Arrival[]) {
   }
   const recent = arrivals.filter(it => isInOrder(landing.at, it.at));
   const isFull = recent.length >= MAX_APPLIED_CHANGES;
-  // A stage without targets is deployed before its controller has synced.
+  // A stage without targets counts as deployed before its controller has synced,
+  // so the run's times do not show when the release arrived.
   const deployedAt =
     facts.targets.length > 0
       ? (run?.verifyingSince ?? run?.finishedAt)
       : undefined;
   const [first] = recent;
   if (first && !isFull && !recent.some(isRelease)) {
-    // Without its commit, another tool's release is the sync that first showed its version.
+    // If the commit of another tool's release is unknown, take the sync that first
+    // showed its version as the release.
     const isUntraced = facts.current.some(
       ({ external, freight }) =>
         external && !external.commit && freight === run?.freight,
@@ -199,7 +208,10 @@ export function isReleaseCommit({ current }: StageFacts, commit?: string) {
   );
 }
 
-/** The statement of the deployment tool decides. Without one, the commits do. */
+/**
+ * Classifies a change. Whether it changed resources is taken from the deployment tool if it
+ * reports that, and otherwise from whether the change has commits.
+ */
 function findEffect(
   facts: StageFacts,
   change: AppliedChange & ChangeDetails,

@@ -135,7 +135,7 @@ function listOtherEntries(
     .sort(newestFirst);
 }
 
-/** A change without a time is the latest that its target has reported. */
+/** Sorts newest first. A change without a time comes first, as its target's latest report. */
 function newestFirst(a: Entry, b: Entry): number {
   const timeOf = ({ at, after }: Entry) =>
     at
@@ -295,7 +295,8 @@ function describeFailure(facts: StageFacts, failure: Failure): StageChange[] {
     if (!unhealthySince) {
       return waiting;
     }
-    // The assessment counts from the failure, and not from pods that were starting.
+    // List becoming unhealthy separately from the earlier wait for pods to start,
+    // because the rollback assessment counts from that time.
     const failed = { ...common, at: unhealthySince, title: `${name} failed` };
     const waited = toMillis(unhealthySince) - toMillis(check.since);
     return waited > CLOCK_SKEW_MS

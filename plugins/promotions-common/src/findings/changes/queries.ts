@@ -26,7 +26,10 @@ export interface ChangeQuery extends AppliedChange {
   images?: string[];
 }
 
-/** Pods are not ready in every rollout, which is no reason to read git. */
+/**
+ * Whether the failures justify reading git for their cause. Pods are briefly not ready
+ * during every rollout, so that state counts only after the alert delay.
+ */
 export function needsInvestigation(
   facts: StageFacts,
   failures: Failure[],
@@ -39,7 +42,7 @@ export function needsInvestigation(
   );
 }
 
-/** Lists the changes whose details belong into the reading of a stage. */
+/** Lists the changes whose details the backend must read for the stage's `ChangeReading`. */
 export function listChangeQueries(
   facts: StageFacts,
   failures: Failure[],
@@ -58,7 +61,10 @@ export function listChangeQueries(
   ];
 }
 
-/** Flux names a workload that fails, but not its images. */
+/**
+ * Lists the queries that find out from git whether a failing workload uses the
+ * release's images. Flux names a workload that fails, but not its images.
+ */
 export function listWorkloadQueries(
   facts: StageFacts,
   { release, checks }: Failure,

@@ -28,7 +28,10 @@ export function followHealthChecks<S extends PipelineSnapshot>(snapshot: S): S {
   }, snapshot);
 }
 
-/** Deletes the results of ended checks, whose expiry would be recorded as a loss of health. */
+/**
+ * Deletes the last results of health checks that no longer run. Otherwise they
+ * would expire, which would be recorded as a loss of health.
+ */
 export function dropEndedChecks<S extends PipelineSnapshot>(snapshot: S): S {
   const conditions = snapshot.conditions.filter(it => {
     const stage = snapshot.pipeline.stages.find(
@@ -46,11 +49,14 @@ function movedChecks(snapshot: PipelineSnapshot, entry: CurrentFreight) {
   const moves = new Map<ConditionWatch, ConditionWatch>();
   const registered = entry.healthChecks?.filter(it => it.blocking) ?? [];
   const stage = pipeline.stages.find(({ name }) => name === entry.stage);
-  // Another object must neither verify a release nor hide its failure.
+  // Move the checks only after the run has succeeded. Before that, the health of the newly
+  // named object could verify a release that it never received, or hide the release's
+  // failure.
   const isVerified = runs.every(
     run => !isRunOf(run, entry) || run.state === 'Succeeded',
   );
-  // Nothing has checked who owns the object that another tool has deployed to.
+  // Never move the checks of an external stage or deployment, because no
+  // promotion has checked who owns the object.
   if (
     !stage ||
     stage.external ||

@@ -212,7 +212,10 @@ function mainOriginFinder(snapshot: PipelineSnapshot) {
   };
 }
 
-/** An origin was renamed if another has taken over its artifacts since. */
+/**
+ * Whether the origin of `after` looks like the origin of `before` under a new name: its
+ * first freight has the same artifacts as the other's last freight, and is not older.
+ */
 function continues(after: FreightWithStatus[], before: FreightWithStatus[]) {
   const first = byAge(after).at(0);
   const last = byAge(before).at(-1);

@@ -103,7 +103,10 @@ class StaysInStages {
     }
   }
 
-  /** A listed baseline that replaces an older version is an ordinary release. */
+  /**
+   * Removes the freight's baseline mark for the stage if its origin has listed it and it
+   * replaces an older version. It then counts as an ordinary release.
+   */
   release({ stage, origin, freight: id }: Entry) {
     const freight = this.#freight.get(id);
     const stay = this.#current.get(keyOf(stage, origin));
@@ -267,7 +270,7 @@ export function endStays<S extends PipelineSnapshot>(
   snapshot: S,
   ended: ReadonlyArray<{ stage: string; origin: string; at: string }>,
 ): S {
-  // Freight of any age can be in a control-flow stage.
+  // A partial snapshot omits old freight, which can still be in a control-flow stage.
   requireAllFreight(snapshot);
   const stays = new StaysInStages(snapshot);
   ended.forEach(({ stage, origin, at }) => stays.vacate(stage, origin, at));
@@ -275,8 +278,9 @@ export function endStays<S extends PipelineSnapshot>(
 }
 
 /**
- * Changes the gap of unproven verifications in a stage. Without a gap, the freight
- * has run there. Returns the same snapshot if nothing changes.
+ * Updates verifications that are `unproven`, that is, nothing shows that the freight ran in
+ * the stage. With `gap`, stores it as the reason. Without `gap`, marks them as proven.
+ * Returns the same snapshot if nothing changes.
  */
 export function recordEvidence<S extends PipelineSnapshot>(
   snapshot: S,

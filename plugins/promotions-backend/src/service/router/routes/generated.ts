@@ -10,7 +10,7 @@ export function generatedHandlers({
   const { generated } = templates;
   return {
     async getGeneratedDocument({ pipeline: { id, view } }) {
-      // The document names all stages.
+      // The document names all stages, so the caller must be allowed to see all of them.
       const snapshot =
         view.everything &&
         (await store.readSnapshot(id, { partial: true, forDisplay: true }));

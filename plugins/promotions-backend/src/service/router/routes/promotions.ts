@@ -48,7 +48,8 @@ export function promotionHandlers({
     async createPromotion({ pipeline, actor, headers, body }) {
       const request = await withFreightIds(store, pipeline.id, body);
       const key = headers['idempotency-key'];
-      // The head moves, and an approval must cover what is rendered.
+      // Pin the head of the source branch to a commit now. The branch can move, and
+      // an approval must cover exactly the files that are rendered.
       const sourceCommits = request.sourceHead
         ? await previewer.readSourceHeads(pipeline.id, request, actor)
         : undefined;

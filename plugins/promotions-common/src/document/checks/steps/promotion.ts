@@ -114,7 +114,8 @@ export function stepsOf(stage: Cursor): StepCursor[] {
         const [key, ...rest] = strategyErrorPath(step.id, path);
         return [...promotion.get(String(key)).path, ...rest];
       },
-      // A sync without a grant would fail only after the push.
+      // Supply `stage`, so that the object's name is known and its grant is checked now. At
+      // run time, a missing grant would fail the sync only after the push.
       ...(CONTROLLER_KEYS.some(key => step.uses.startsWith(key)) && {
         known: { stage: nameAndLabels(stage) },
       }),
@@ -123,8 +124,9 @@ export function stepsOf(stage: Cursor): StepCursor[] {
 }
 
 /**
- * Selects the steps that name the file of an external stage. The others never
- * run, and its conditions check the grant for its object.
+ * Selects the steps to validate in an external stage: those before the commit, which name
+ * the repository and file to read. The later steps never run, and the grant for the Argo CD
+ * or Flux object is checked with the stage's conditions.
  */
 function selectReadSteps(steps: StepDocument[]): StepDocument[] {
   const commit = steps.findIndex(({ uses }) => uses === GIT_STEP.commit);
