@@ -18,7 +18,7 @@ export interface Report {
   warnings: string[];
   guesses: string[];
   files: { document: string; catalog: string; configuration: string };
-  /** The target that the app's `catalog.locations` lack for the catalog file. */
+  /** Location of the catalog file, if it must still be added to `catalog.locations`. */
   missingLocation?: string;
   prerequisites: Prerequisites;
   nextSteps: string[];

@@ -72,8 +72,8 @@ export function rolloutOf(
 }
 
 /**
- * The status of a workload that is a stage's target. Only its own deadline makes it
- * `False`, because a service may restart twice while it waits for its database.
+ * The status of a workload that is a stage's target. Only its own deadline or an abort
+ * makes it `False`, because a service may restart twice while it waits for its database.
  *
  * @param pods - Optional. Without them, the workload's counts decide.
  */

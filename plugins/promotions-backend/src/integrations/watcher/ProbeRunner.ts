@@ -182,7 +182,8 @@ export class ProbeRunner {
 
   /** @returns whether the source responded */
   async #probe(key: string, probe: Probe, input: ProbeInput) {
-    // If the stage is unsettled meanwhile, this map is no longer in use.
+    // Get the map before probing. If `unsettle` runs during the probe, it detaches this
+    // map, so the stale result is discarded.
     const ofStage = entryOf(
       entryOf(this.#settled, probe.pipelineId),
       probe.stage,

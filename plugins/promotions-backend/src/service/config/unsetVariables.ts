@@ -65,9 +65,7 @@ async function unsetVariables(
   }
 }
 
-/**
- * Skips keys that got a value from a fallback although their variable is unset.
- */
+/** Yields each unset variable with its path, unless a fallback has supplied the value. */
 function* unsetIn(
   path: string,
   marked: JsonValue | undefined,

@@ -19,7 +19,7 @@ export interface TagRule {
 
 export interface RankedTag {
   tag: string;
-  /** For the artifact. Absent if the tag itself is the version. */
+  /** Ordering data to store on the artifact. Absent if the tag itself is the version. */
   order?: ArtifactOrder;
   /** Greater for a higher tag. */
   key: string;

@@ -43,7 +43,7 @@ export function rareColumns(
   return rare.length < columns.length ? rare : [];
 }
 
-/** Replaces the named columns with a last column, if any cell is left for it. */
+/** Merges the named columns into one last column, which is omitted if it would be empty. */
 export function foldColumns(
   { rows, columns }: { rows: MatrixRow[]; columns: MatrixColumn[] },
   names: string[],
