@@ -11,6 +11,7 @@ export {
   type OperationTypes,
 } from './api/operations/operation';
 export { VERSION_HEADER } from './api/operations/service';
+export { artifactInputSchema } from './api/schemas/freight';
 export { freezeSelectionInputSchema } from './api/schemas/administration';
 export { normalizeApprover } from './document/approvers';
 export {

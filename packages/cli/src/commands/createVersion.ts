@@ -14,8 +14,10 @@ import {
   versionSummary,
 } from './session';
 import { VersionOptions, versionRequest } from './versionRequest';
+import { deriveVersion } from './deriveVersion';
 
 interface Options extends CommonOptions, VersionOptions {
+  from?: string;
   promoteTo?: string;
   waitFor?: string;
   reason?: string;
@@ -44,7 +46,12 @@ export async function run(
         (mode === 'observe' ? findStage : findPromotableStage)(board, stage);
       }
     }
-    const freight = await client.createFreight(pipeline, request);
+    const base =
+      options.from && (await client.getFreight(pipeline, options.from));
+    const freight = await client.createFreight(
+      pipeline,
+      base ? deriveVersion(base, request) : request,
+    );
     Object.assign(result, versionSummary(freight));
     const message = describeCreation(freight);
     if (targets.length === 0) {

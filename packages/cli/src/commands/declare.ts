@@ -9,6 +9,8 @@ const NO_MARK = [
   'only deploy an older version, without marking the newer one',
 ] as const;
 
+const REASON = ['--reason <text>', 'reason for the timeline'] as const;
+
 const SOURCE_HEAD = [
   '--source-head',
   'render the head of the source instead of the tested commit',
@@ -45,6 +47,7 @@ export function declareServerCommands(program: Command, lazy: Lazy): Command[] {
     .option('--commit <ref>', 'git commit as `[name=]repo@hash`', collect)
     .option('--commit-tag <tag>', 'tag of the commits')
     .option('--file <path>', 'JSON body of the API request, or - for stdin')
+    .option('--from <version>', 'copy the other artifacts from this version')
     .option('--origin <name>', 'origin, if the pipeline has several')
     .option('--alias <name>', 'alias of the version')
     .option('--label <key=value>', 'label of the version', collect)
@@ -119,6 +122,36 @@ export function declareServerCommands(program: Command, lazy: Lazy): Command[] {
     .argument('[version]', 'fail if another version is being promoted')
     .action(lazy(() => import('./abort')));
 
+  declare(
+    'skip-upstream',
+    'Let a version enter a stage without passing the stages before it.',
+  )
+    .argument('<stage>', 'stage')
+    .argument('<version>', VERSION)
+    .option(...REASON)
+    .action(lazy(() => import('./skipUpstream')));
+
+  declare('retract', 'Retract a version that was created by mistake.')
+    .argument('<version>', VERSION)
+    .option(...REASON)
+    .action(lazy(() => import('./retract')));
+
+  declared.push(
+    program
+      .command('freeze')
+      .description('Stop promotions to an environment, from now on.')
+      .argument('<name>', 'name of the freeze')
+      .requiredOption(
+        '--environment <name>',
+        'environment, or the name of stages that have none',
+        collect,
+      )
+      .requiredOption('--reason <text>', 'reason that the stages show')
+      .option('--pipeline <name>', 'freeze only this component', collect)
+      .option('--for <duration>', 'end it after this time. Defaults to no end')
+      .action(lazy(() => import('./freeze'))),
+  );
+
   const declareCanary = (
     name: string,
     action: CanaryAction,
@@ -169,7 +202,7 @@ function withWaitOptions(command: Command, needs: string): Command {
 function withReleaseOptions(command: Command): Command {
   return command
     .option('--timeout <duration>', 'maximum time to wait', '1h')
-    .option('--reason <text>', 'reason for the timeline');
+    .option(...REASON);
 }
 
 /**

@@ -44,7 +44,11 @@ export async function runSession(
   io: Io,
   command: (session: Session) => Promise<string | undefined>,
 ): Promise<number> {
-  const deadline = io.now() + parseTimeout(options.timeout);
+  const deadline =
+    io.now() +
+    (options.timeout === undefined
+      ? Infinity
+      : parseDurationOption('--timeout', options.timeout));
   const progress = new Progress(io);
   const client = connect(options, io, {
     deadline,
@@ -68,11 +72,11 @@ export async function runSession(
   return ExitCode.ok;
 }
 
-function parseTimeout(text: string | undefined): number {
+export function parseDurationOption(option: string, text: string): number {
   try {
-    return text === undefined ? Infinity : parseDuration(text);
+    return parseDuration(text);
   } catch (error) {
-    throw new CliError('usage', `--timeout: ${(error as Error).message}`);
+    throw new CliError('usage', `${option}: ${(error as Error).message}`);
   }
 }
 
