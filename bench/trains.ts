@@ -89,6 +89,8 @@ run(async () => {
         metadata: { name: 'rita', namespace: 'default' },
       },
     ],
+    // Without the notifications plugin, each notification would be retried.
+    config: { promotions: { notifications: { enabled: false } } },
     database: { getClient: async () => knex },
   });
   const { client } = backend;

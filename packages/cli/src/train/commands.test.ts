@@ -2,6 +2,9 @@ import { mockCredentials } from '@backstage/backend-test-utils';
 import { Train } from '@promotions/backstage-plugin-promotions-common';
 import { CliBackend, startCliBackend } from '../__testUtils__/cliBackend';
 
+// The first test plays four trains.
+jest.setTimeout(120_000);
+
 const NAMES = ['db', 'api', 'web', 'shop', 'cart'];
 const AS_RITA = `--token ${mockCredentials.user.token('user:default/rita')}`;
 

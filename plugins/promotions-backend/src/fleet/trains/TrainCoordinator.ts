@@ -26,7 +26,13 @@ import { WorkHandler } from '../../queue/WorkQueue';
 import { mapMembers } from './mapMembers';
 import { toMemberIntent, toMembership } from './memberRequests';
 import { planNotices } from './notices';
-import { isOfMember, MemberRecord, readTrain, TrainRecord } from './readTrain';
+import {
+  assessMembers,
+  isOfMember,
+  MemberRecord,
+  readTrain,
+  TrainRecord,
+} from './readTrain';
 
 type MemberUpdate = Pick<StoredMember, 'refusal' | 'leftOut'> | undefined;
 
@@ -73,14 +79,13 @@ export class TrainCoordinator implements WorkHandler {
     if (train.undoOf && !train.closed) {
       await this.#stopOriginal(train);
     }
-    const updates = await this.#syncMembers(
-      await readTrain(this.access, train),
-    );
+    const record = await readTrain(this.access, train);
+    // A write to a member wakes the train again, so the record need not be read again.
+    const updates = await this.#syncMembers(record);
     if (updates.size > 0 || !train.isRequested) {
       await store.updateTrain(withRequests(train, updates, now()), now());
       return true;
     }
-    const record = await readTrain(this.access, train);
     const { next } = record.assessment;
     const { alerts, notified } = await planNotices(this.access, record);
     const changed: StoredTrain = {
@@ -94,7 +99,11 @@ export class TrainCoordinator implements WorkHandler {
     if (isDeepStrictEqual(changed, train)) {
       return false;
     }
-    await store.updateTrain(changed, now(), { alerts });
+    const stored = await store.updateTrain(changed, now(), { alerts });
+    if (next?.kind === 'open' && !train.undoOf) {
+      // Start the wave before the health of all earlier members is read again.
+      await this.#syncMembers(assessMembers(stored, record.members));
+    }
     return true;
   }
 

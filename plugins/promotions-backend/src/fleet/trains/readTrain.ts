@@ -88,7 +88,7 @@ export async function readTrain(
     started.length < included.length &&
     started.every(it => it.promotion?.outcome?.state === 'Succeeded');
   return isBetweenWaves
-    ? assess(
+    ? assessMembers(
         train,
         await mapMembers(members, async it =>
           started.includes(it)
@@ -96,7 +96,7 @@ export async function readTrain(
             : it,
         ),
       )
-    : assess(train, members);
+    : assessMembers(train, members);
 }
 
 /**
@@ -112,7 +112,10 @@ function isUnderWay({ promotion }: MemberRecord): boolean {
   );
 }
 
-function assess(train: StoredTrain, members: MemberRecord[]): TrainRecord {
+export function assessMembers(
+  train: StoredTrain,
+  members: MemberRecord[],
+): TrainRecord {
   const assessment = assessTrain({
     isUndo: train.undoOf !== undefined,
     openWave: train.openWave,
