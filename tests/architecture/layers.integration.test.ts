@@ -45,7 +45,7 @@ const PACKAGES = [
   {
     name: 'promotions',
     layers:
-      'legacy extensions fleet admin pipeline metrics promotion ui navigation data model texts',
+      'legacy extensions fleet admin trains pipeline metrics promotion ui navigation data model texts',
     lower: { type: 'Polled', file: 'data/usePolling' },
     higher: { type: 'ActorProps', file: 'ui/Actor' },
   },

@@ -5,6 +5,12 @@ import {
   startGuardedPipeline,
 } from './__testUtils__/GuardedPipeline';
 
+/**
+ * Beside a protected environment, a stage that no environment owns is refused before it
+ * starts. Without the approval it starts, and reaches the checks of the push.
+ */
+const UNPROTECTED = { approval: false };
+
 let world: GuardedPipeline;
 afterEach(() => world.stop());
 
@@ -36,7 +42,7 @@ async function promoteDev(...steps: object[]) {
 
 describe('when production owns a directory on every branch', () => {
   beforeEach(async () => {
-    world = await startGuardedPipeline();
+    world = await startGuardedPipeline(UNPROTECTED);
   });
 
   it('another stage cannot publish a change to it with a tag, but can tag its own', async () => {
@@ -153,6 +159,7 @@ describe('when production owns a directory on every branch', () => {
 describe('when production owns a directory on some branches and tags', () => {
   beforeEach(async () => {
     world = await startGuardedPipeline({
+      ...UNPROTECTED,
       owns: [{ branches: ['main', 'release/*', 'v*'], paths: ['prod'] }],
     });
     await world.repo.commit(
