@@ -76,6 +76,7 @@ export const SLOW_TESTS = [
   'tests/installation/container/container',
   'tests/journeys/renames',
   'tests/journeys/simulated',
+  'tests/journeys/train',
   'tests/oracle/short',
   'tests/pairs/pairs',
 ].map(name => `${name}.integration.test.ts`);
