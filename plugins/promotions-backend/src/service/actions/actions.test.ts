@@ -221,6 +221,21 @@ describeSqlite('actions', databases => {
     ]);
   });
 
+  it('explain what a train waits for', async () => {
+    const { api, act, pipeline } = await setUp();
+    await api
+      .call('post', '/trains')
+      .send({ pipelines: [pipeline], environment: 'prod' })
+      .expect(201);
+
+    expect(await act('explain-train', {})).toMatchObject({
+      message: 'Waiting for the approval of podinfo.',
+      members: [
+        { stage: 'prod', wave: 1, versions: ['1.0.0'], state: 'needsApproval' },
+      ],
+    });
+  });
+
   it('write nothing for reads and dry runs, and do not audit reads', async () => {
     const { api, act, pipeline, freight } = await setUp();
     const before = await api.store.readSnapshot(pipeline);
