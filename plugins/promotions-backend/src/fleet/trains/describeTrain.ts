@@ -46,6 +46,7 @@ import {
   TrainRecord,
 } from './readTrain';
 import { VisiblePipeline } from '../../permissions/visibility/VisiblePipeline';
+import { compareWaves } from '../../planner/trains/assignWaves';
 
 const MAX_NAMED = 3;
 
@@ -106,7 +107,7 @@ export async function describeTrain(
     isPartlyReleased,
     message: describeState(record, members, awaited),
     waitsFor: awaited.flatMap(it => it?.id ?? []),
-    members: members.toSorted((a, b) => a.wave - b.wave),
+    members: members.toSorted(compareWaves),
     ...(state === 'released' &&
       !undoOf && {
         onward: [...new Set([...visible.values()].flatMap(it => it.onward))],
@@ -366,9 +367,7 @@ function describeState(
 }
 
 function nameMembers(members: Array<TrainMember | undefined>): string {
-  const inOrder = members.toSorted(
-    (a, b) => (a?.wave ?? Infinity) - (b?.wave ?? Infinity) || 0,
-  );
+  const inOrder = members.toSorted(compareWaves);
   const names = [
     ...new Set(
       inOrder.map(it =>

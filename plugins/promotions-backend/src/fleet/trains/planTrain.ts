@@ -38,7 +38,11 @@ import { pipelineName } from '../../engine/queries/getRun';
 import { resolveFreight } from '../../engine/queries/resolveFreight';
 import { Caller } from '../../permissions/Caller';
 import { resolvePipeline } from '../../permissions/visibility/resolvePipeline';
-import { assignWaves, renumberWaves } from '../../planner/trains/assignWaves';
+import {
+  compareWaves,
+  assignWaves,
+  renumberWaves,
+} from '../../planner/trains/assignWaves';
 import { listChoices } from '../../planner/trains/chooseVersions';
 import { mapMembers } from './mapMembers';
 import { toMemberIntent, toMembership } from './memberRequests';
@@ -105,9 +109,7 @@ export async function planTrain(
         .filter(it => it.wave)
         .map(it => [it.id, it.wave, it.freight, it.replaces]),
     ),
-    rows: shown.toSorted(
-      (a, b) => (a.wave ?? Infinity) - (b.wave ?? Infinity) || 0,
-    ),
+    rows: shown.toSorted(compareWaves),
     existing: findExistingTrain(rows),
   };
   return {

@@ -19,7 +19,7 @@ import { queryPipeline } from '../../engine/changePipeline';
 import { PipelineAccess } from '../../engine/PipelineAccess';
 import { pipelineName } from '../../engine/queries/getRun';
 import { Caller } from '../../permissions/Caller';
-import { renumberWaves } from '../../planner/trains/assignWaves';
+import { compareWaves, renumberWaves } from '../../planner/trains/assignWaves';
 import { listReplaced, planUndo } from '../../planner/trains/planUndo';
 import { changeTrain, VisibleTrain } from './changeTrain';
 import { mapMembers } from './mapMembers';
@@ -81,9 +81,7 @@ export function previewRollback(
       environment: train.environment,
       title: titleOfUndo(train),
       digest: digestOf(rows),
-      rows: rows.toSorted(
-        (a, b) => (a.wave ?? Infinity) - (b.wave ?? Infinity) || 0,
-      ),
+      rows: rows.toSorted(compareWaves),
       existing: train.undos?.at(-1),
     };
   });

@@ -40,3 +40,11 @@ export function renumberWaves(waves: number[]): (wave: number) => number {
   const sorted = [...new Set(waves)].sort((a, b) => a - b);
   return wave => sorted.indexOf(wave) + 1;
 }
+
+/** Orders by wave. Whatever has none comes last. */
+export function compareWaves(
+  a?: { wave?: number },
+  b?: { wave?: number },
+): number {
+  return (a?.wave ?? Infinity) - (b?.wave ?? Infinity) || 0;
+}

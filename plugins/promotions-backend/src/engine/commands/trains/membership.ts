@@ -180,9 +180,7 @@ export async function dryRunMember(
   }
   if (!isLiveRequest(promotion)) {
     const { decision, message = '' } = promotion;
-    throw decision.verdict === 'Eligible'
-      ? new MemberRefusedError(message)
-      : toRefusal(decision);
+    throw toRefusal(decision, message);
   }
   return promotion;
 }
@@ -315,16 +313,18 @@ async function request(
 export function rethrowRefusal(error: unknown): never {
   if (error instanceof PromotionRefusedError) {
     const { decision, message } = error;
-    throw decision.verdict === 'Eligible'
-      ? new MemberRefusedError(message)
-      : toRefusal(decision);
+    throw toRefusal(decision, message);
   }
   throw error instanceof ConflictError || error instanceof InputError
     ? new MemberRefusedError(error.message)
     : error;
 }
 
-function toRefusal(decision: Decision): MemberRefusedError {
+/** @param otherCause - the message if no requirement is the cause */
+function toRefusal(decision: Decision, otherCause: string): MemberRefusedError {
+  if (decision.verdict === 'Eligible') {
+    return new MemberRefusedError(otherCause);
+  }
   const message = waitingFor(decision);
   const namesOtherStage =
     message !== waitingFor(hideStages(decision, () => true));
