@@ -93,6 +93,10 @@ export async function planNotices(
   const stops = isStopped
     ? assessment.waitsFor.map(index => stopKey(members[index]))
     : [];
+  // A rerun keeps its promotion, and so its key. Forget that, so that another failure is notified.
+  const running = members
+    .filter((_, index) => assessment.members[index].state === 'running')
+    .map(stopKey);
   const newStops = stops.filter(it => !notified.stops.includes(it));
   if (newStops.length > 0 && !notified.isStopped) {
     send(await describeStop(access, record));
@@ -104,7 +108,10 @@ export async function planNotices(
     alerts,
     notified: {
       approvals: unapproved.map(approvalKey),
-      stops: [...notified.stops, ...newStops],
+      stops: [
+        ...notified.stops.filter(it => !running.includes(it)),
+        ...newStops,
+      ],
       isStopped,
     },
   };
@@ -112,15 +119,10 @@ export async function planNotices(
 
 /**
  * Identifies a stop of the train, so that it is notified once. A check that keeps
- * failing and recovering has the same key. A rerun that fails again has a new one.
+ * failing and recovering has the same key.
  */
 function stopKey(member: MemberRecord): string {
-  return [
-    memberId(member),
-    member.promotion?.id,
-    member.doubt?.kind,
-    member.promotion?.outcome?.runId,
-  ].join(' ');
+  return [memberId(member), member.promotion?.id, member.doubt?.kind].join(' ');
 }
 
 async function buildApprovalNotice(

@@ -95,6 +95,47 @@ describeAnyDatabase('a train that goes out', databases => {
     ]);
   });
 
+  it('notifies the requester again if a rerun of the tasks fails', async () => {
+    const withTask = (stage: Stage): Stage => ({
+      ...stage,
+      promotionTasks: [
+        {
+          id: 'smoke',
+          name: 'Smoke',
+          steps: stage.promotion.steps,
+          blocking: true,
+        },
+      ],
+    });
+    const shop = await setUp({
+      stages: { db: ([staging, prod]) => [staging, withTask(prod)] },
+    });
+    const { api } = shop;
+    const failTask = async () => {
+      const { items } = await api.store.listRuns(shop.ids.db, {
+        stage: 'prod',
+        limit: 1,
+      });
+      const tasks = await api.store.listTasks(items[0].id);
+      await api.finishTask(
+        tasks.find(it => it.state !== 'Failed')!.id,
+        'Failed',
+      );
+      await api.settle();
+      return (await OutboxRecorder.drain(api)).filter(it =>
+        it.title.includes('has stopped'),
+      );
+    };
+    const { id } = await shop.create();
+    await shop.deploy('db', '2.0.0');
+    expect(await failTask()).toHaveLength(1);
+
+    await shop.proceed(id, 'db', 'retry').expect(200);
+    await api.settle();
+
+    expect(await failTask()).toHaveLength(1);
+  });
+
   it('stops at a failure, and goes on after a retry', async () => {
     const shop = await setUp();
     const { id } = await shop.create();
